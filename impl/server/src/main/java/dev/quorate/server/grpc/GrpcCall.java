@@ -72,13 +72,13 @@ final class GrpcCall implements Call {
     private boolean hasSentHeaders;
     private boolean hasEnded;
 
-    GrpcCall(GrpcServer server, Metadata headers) {
+    GrpcCall(GrpcServer server) {
         this.server = server;
-        this.headers = headers;
     }
 
     <Q extends Message> ServerCall.Listener<InputStream> begin(
-            Method<Q> called, ServerCall<InputStream, MessageLite> begun, Channel on) {
+            Method<Q> called, ServerCall<InputStream, MessageLite> begun, Metadata sent, Channel on) {
+        headers = sent;
         method = called;
         call = begun;
         connection = on;
@@ -331,6 +331,8 @@ final class GrpcCall implements Call {
             if (!method.isStream()) {
                 server.meter.ended(method.path(), status.isOk(), System.nanoTime() - since);
             }
+            // The call is complete only when the client has read this.
+            headers = new Metadata();
             call.close(status, new Metadata());
         }
     }

@@ -106,12 +106,14 @@ public final class GrpcServer implements AutoCloseable {
             context.fireChannelReadComplete();
             Channel connection = context.channel();
             if (connection.isActive() && connection.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
-                log.warn(
-                        "unsent",
-                        "closed the connection of " + connection.remoteAddress() + ": it does not read its answers");
-                NettyChannels.abort(connection);
+                disconnect(connection, "it does not read its answers");
             }
         }
+    }
+
+    private void disconnect(Channel connection, String why) {
+        log.warn("unsent", "closed the connection of " + connection.remoteAddress() + ": " + why);
+        NettyChannels.abort(connection);
     }
 
     /** The library tells only these addresses of a connection. */
@@ -157,7 +159,7 @@ public final class GrpcServer implements AutoCloseable {
                 .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .directExecutor()
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
+                .flowControlWindow(EndedCallsLimit.WINDOW_BYTES)
                 .maxInboundMessageSize(maxBytes)
                 .maxConcurrentCallsPerConnection(MAX_CALLS)
                 .maxRstFramesPerWindow(MAX_RESETS_PER_SECOND, 1)
@@ -217,7 +219,10 @@ public final class GrpcServer implements AutoCloseable {
         if (isClosed) {
             NettyChannels.abort(channel);
         } else {
-            channel.pipeline().addFirst(new UnsentLimit()).addLast(new FrameSplitter(turnNanos, System::nanoTime));
+            channel.pipeline()
+                    .addFirst(new UnsentLimit())
+                    .addLast(new FrameSplitter(turnNanos, System::nanoTime))
+                    .addLast(new EndedCallsLimit(why -> disconnect(channel, why)));
             entrance.pipeline().fireChannelRead(channel);
         }
     }
@@ -234,7 +239,7 @@ public final class GrpcServer implements AutoCloseable {
     private final class CountingBytes extends ServerStreamTracer.Factory {
         @Override
         public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-            GrpcCall call = new GrpcCall(GrpcServer.this, headers);
+            GrpcCall call = new GrpcCall(GrpcServer.this);
             return new ServerStreamTracer() {
                 @Override
                 public Context filterContext(Context context) {
@@ -266,8 +271,8 @@ public final class GrpcServer implements AutoCloseable {
         private static <Q extends Message> ServerMethodDefinition<?, ?> define(Method<Q> method) {
             return ServerMethodDefinition.create(
                     Marshalling.method(method.path(), method.isStream(), Marshalling.UNPARSED, Marshalling.MESSAGES),
-                    (call, headers) ->
-                            CALL.get().begin(method, call, call.getAttributes().get(CONNECTION)));
+                    (call, headers) -> CALL.get()
+                            .begin(method, call, headers, call.getAttributes().get(CONNECTION)));
         }
     }
 

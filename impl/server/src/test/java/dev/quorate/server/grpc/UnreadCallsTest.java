@@ -1,0 +1,140 @@
+package dev.quorate.server.grpc;
+
+import static io.netty.handler.codec.http2.Http2FrameTypes.DATA;
+import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
+import static io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
+import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
+import dev.quorate.server.peers.Transport;
+import io.grpc.Status.Code;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersEncoder;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The library forgets a call only when its end has left. A client can prevent that, and go on sending. */
+@Timeout(60)
+class UnreadCallsTest {
+    private static final BytesValue EMPTY = BytesValue.getDefaultInstance();
+    private static final int PIECE = 16 << 10;
+
+    private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(true);
+    private final CompletableFuture<Call> first = new CompletableFuture<>();
+    private final CompletableFuture<Long> heldAtEnd = new CompletableFuture<>();
+    private final Http2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();
+    private final Socket socket = new Socket();
+    private GrpcPort port;
+    private int stream = -1;
+
+    @BeforeEach
+    void open() throws IOException {
+        Methods methods = new Methods()
+                .addStream("test/First", EMPTY, call -> request -> first.complete(call))
+                .addStream("test/Last", EMPTY, call -> request -> heldAtEnd.complete(held()))
+                .addStream("test/Ended", EMPTY, call -> request -> call.reply(EMPTY))
+                .addStream("test/Refused", EMPTY, call -> {
+                    throw new StatusException(Code.UNAVAILABLE, "refused");
+                });
+        port = new GrpcPort(
+                methods, new GrpcServer(methods, 1 << 20, Optional.empty(), (method, ok, nanos) -> {}, List.of()));
+        port.listen(Transport.Config.local(0), Optional.empty(), names -> false);
+        socket.setReceiveBufferSize(PIECE);
+        socket.connect(port.address());
+    }
+
+    private long held() {
+        return buffers.metric().usedDirectMemory() + buffers.metric().usedHeapMemory();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        socket.close();
+        port.close();
+    }
+
+    /** Either the window is closed, or the socket fills. A call with one request is not answered while its client can send. */
+    static Stream<Arguments> calls() {
+        return Stream.of("Ended", "Refused", "Unknown", "Malformed")
+                .flatMap(method -> Stream.of(Arguments.of(method, 0), Arguments.of(method, 1 << 30)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("calls")
+    void endedCallsHoldFewBuffers(String method, int window) throws Exception {
+        socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
+        send(
+                SETTINGS,
+                0,
+                Unpooled.buffer()
+                        .writeShort(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE)
+                        .writeInt(window));
+        send(WINDOW_UPDATE, 0, Unpooled.copyInt(1 << 30));
+        begin("First");
+        Channel connection = (Channel) first.get().connection();
+        connection.config().setAllocator(buffers).setOption(ChannelOption.SO_SNDBUF, PIECE);
+        var unused = connection.closeFuture().addListener(closed -> heldAtEnd.complete(0L));
+        first.get().reply(BytesValue.of(ByteString.copyFrom(new byte[1 << 20])));
+
+        try {
+            for (int call = 0; call < 1_500; call++) {
+                begin(method);
+                send(
+                        DATA,
+                        stream,
+                        Unpooled.buffer().writeByte(0).writeInt(PIECE).writeZero(PIECE - 5));
+            }
+            begin("Last");
+        } catch (SocketException closedByTheServer) {
+            // That frees everything.
+        }
+        assertTrue(heldAtEnd.get() < 12 << 20, heldAtEnd.get() + " bytes");
+    }
+
+    /** Sends the headers and an empty request. */
+    private void begin(String method) throws IOException, Http2Exception {
+        Http2Headers headers = new DefaultHttp2Headers()
+                .method("POST")
+                .scheme("http")
+                .authority("test")
+                .path("/test/" + method)
+                .add("te", "trailers")
+                .add("content-type", method.equals("Malformed") ? "x".repeat(7_000) : "application/grpc");
+        ByteBuf encoded = Unpooled.buffer();
+        stream += 2;
+        encoder.encodeHeaders(stream, headers, encoded);
+        send(HEADERS, stream, encoded);
+        send(DATA, stream, Unpooled.buffer().writeZero(5));
+    }
+
+    private void send(byte type, int id, ByteBuf payload) throws IOException {
+        ByteBuf frame = Unpooled.buffer();
+        Http2CodecUtil.writeFrameHeader(
+                frame, payload.readableBytes(), type, new Http2Flags().endOfHeaders(type == HEADERS), id);
+        frame.writeBytes(payload).readBytes(socket.getOutputStream(), frame.readableBytes());
+    }
+}
