@@ -159,7 +159,7 @@ public final class GrpcServer implements AutoCloseable {
                 .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .directExecutor()
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                .flowControlWindow(EndedCallsLimit.WINDOW_BYTES)
+                .flowControlWindow(FrameLimits.WINDOW_BYTES)
                 .maxInboundMessageSize(maxBytes)
                 .maxConcurrentCallsPerConnection(MAX_CALLS)
                 .maxRstFramesPerWindow(MAX_RESETS_PER_SECOND, 1)
@@ -222,7 +222,7 @@ public final class GrpcServer implements AutoCloseable {
             channel.pipeline()
                     .addFirst(new UnsentLimit())
                     .addLast(new FrameSplitter(turnNanos, System::nanoTime))
-                    .addLast(new EndedCallsLimit(why -> disconnect(channel, why)));
+                    .addLast(new FrameLimits(why -> disconnect(channel, why)));
             entrance.pipeline().fireChannelRead(channel);
         }
     }

@@ -5,6 +5,8 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
 import static io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
 import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -12,10 +14,12 @@ import com.google.protobuf.BytesValue;
 import dev.quorate.server.peers.Transport;
 import io.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -26,12 +30,14 @@ import io.netty.handler.codec.http2.Http2HeadersEncoder;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The library forgets a call only when its end has left. A client can prevent that, and go on sending. */
 @Timeout(60)
-class UnreadCallsTest {
+class FrameLimitsTest {
     private static final BytesValue EMPTY = BytesValue.getDefaultInstance();
     private static final int PIECE = 16 << 10;
 
@@ -56,7 +62,10 @@ class UnreadCallsTest {
         Methods methods = new Methods()
                 .addStream("test/First", EMPTY, call -> request -> first.complete(call))
                 .addStream("test/Last", EMPTY, call -> request -> heldAtEnd.complete(held()))
-                .addStream("test/Ended", EMPTY, call -> request -> call.reply(EMPTY))
+                .addStream("test/Ended", EMPTY, call -> {
+                    call.reply(EMPTY);
+                    return request -> {};
+                })
                 .addStream("test/Refused", EMPTY, call -> {
                     throw new StatusException(Code.UNAVAILABLE, "refused");
                 });
@@ -83,9 +92,7 @@ class UnreadCallsTest {
                 .flatMap(method -> Stream.of(Arguments.of(method, 0), Arguments.of(method, 1 << 30)));
     }
 
-    @ParameterizedTest
-    @MethodSource("calls")
-    void endedCallsHoldFewBuffers(String method, int window) throws Exception {
+    private void connect(int window) throws Exception {
         socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
         send(
                 SETTINGS,
@@ -98,6 +105,36 @@ class UnreadCallsTest {
         Channel connection = (Channel) first.get().connection();
         connection.config().setAllocator(buffers).setOption(ChannelOption.SO_SNDBUF, PIECE);
         var unused = connection.closeFuture().addListener(closed -> heldAtEnd.complete(0L));
+    }
+
+    @Test
+    void trailersEndTheConnection() throws Exception {
+        connect(0);
+        send(HEADERS, stream, Unpooled.EMPTY_BUFFER);
+        assertEquals(0, heldAtEnd.get());
+    }
+
+    @Test
+    void framesWithoutDataCannotPileUp() {
+        List<String> reasons = new ArrayList<>();
+        EmbeddedChannel channel = new EmbeddedChannel(new FrameLimits(reasons::add));
+        assertFalse(channel.writeInbound(frame(DATA, new Http2Flags(), 1, Unpooled.EMPTY_BUFFER)));
+        assertTrue(channel.writeInbound(frame(DATA, new Http2Flags().endOfStream(true), 1, Unpooled.EMPTY_BUFFER)));
+        for (int count = 0; count <= 100; count++) {
+            channel.writeInbound(frame(
+                    DATA,
+                    new Http2Flags().paddingPresent(true),
+                    3,
+                    Unpooled.buffer().writeByte(2).writeZero(2)));
+        }
+        assertEquals(List.of("its calls are not gRPC"), reasons);
+        channel.finishAndReleaseAll();
+    }
+
+    @ParameterizedTest
+    @MethodSource("calls")
+    void endedCallsHoldFewBuffers(String method, int window) throws Exception {
+        connect(window);
         first.get().reply(BytesValue.of(ByteString.copyFrom(new byte[1 << 20])));
 
         try {
@@ -132,9 +169,13 @@ class UnreadCallsTest {
     }
 
     private void send(byte type, int id, ByteBuf payload) throws IOException {
+        socket.getOutputStream()
+                .write(ByteBufUtil.getBytes(frame(type, new Http2Flags().endOfHeaders(type == HEADERS), id, payload)));
+    }
+
+    private static ByteBuf frame(byte type, Http2Flags flags, int id, ByteBuf payload) {
         ByteBuf frame = Unpooled.buffer();
-        Http2CodecUtil.writeFrameHeader(
-                frame, payload.readableBytes(), type, new Http2Flags().endOfHeaders(type == HEADERS), id);
-        frame.writeBytes(payload).readBytes(socket.getOutputStream(), frame.readableBytes());
+        Http2CodecUtil.writeFrameHeader(frame, payload.readableBytes(), type, flags, id);
+        return frame.writeBytes(payload);
     }
 }

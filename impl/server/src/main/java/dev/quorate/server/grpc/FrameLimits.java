@@ -1,0 +1,113 @@
+package dev.quorate.server.grpc;
+
+import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
+
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Bounds what the library keeps although no call counts it. It takes the frames of a {@link FrameSplitter}.
+ *
+ * <p>A refused call stays until the refusal has left. Flow control (RFC 9113, 5.2) stops an honest client that reads nothing. But the library also honours the updates of the
+ * window that still wait for the socket, and so would gather requests for ever.
+ */
+final class FrameLimits extends ChannelInboundHandlerAdapter {
+    static final int WINDOW_BYTES = NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW;
+
+    /** Even a frame of one byte takes 150 bytes of heap. The shortest message has five, so it counts less than twice. */
+    private static final int MIN_FRAME_BYTES = 9;
+
+    /** The library's answer repeats the wrong header, in a buffer of up to 32 kB. */
+    private static final int MAX_MALFORMED = 100;
+
+    private static final int TYPE_OFFSET = 3;
+    private static final int FLAGS_OFFSET = 4;
+    private static final int STREAM_OFFSET = 5;
+
+    private final Consumer<String> disconnect;
+
+    /** An empty write, or null. Until it has left, no later update of the window can have reached the client. */
+    private ChannelFuture mark;
+
+    private long bytesSinceMark;
+    private int malformed;
+
+    /** @param disconnect takes the reason */
+    FrameLimits(Consumer<String> disconnect) {
+        this.disconnect = disconnect;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf frame = (ByteBuf) message;
+        // The preface has a space there, which is no type.
+        byte type = frame.getByte(TYPE_OFFSET);
+        int id = frame.getInt(STREAM_OFFSET) & Integer.MAX_VALUE;
+        if (!context.channel().isActive()) {
+            frame.release();
+        } else if (type == Http2FrameTypes.DATA) {
+            readData(context, frame);
+        } else if (type == Http2FrameTypes.HEADERS && stream(context, id).isPresent()) {
+            // The library would close the stream, and never tell its call.
+            frame.release();
+            disconnect.accept("a request has trailers");
+        } else {
+            context.fireChannelRead(frame);
+            // It answers malformed calls at once. All other answers go through a queue.
+            if ((type == Http2FrameTypes.HEADERS || type == Http2FrameTypes.CONTINUATION)
+                    && stream(context, id).filter(Http2Stream::isHeadersSent).isPresent()) {
+                countMalformed();
+            }
+        }
+    }
+
+    /** The library would keep a thousand frames without data for each call. */
+    private void readData(ChannelHandlerContext context, ByteBuf frame) {
+        Http2Flags flags = new Http2Flags(frame.getUnsignedByte(FLAGS_OFFSET));
+        int bytes = frame.readableBytes() - FRAME_HEADER_LENGTH;
+        if (bytes == 0 && !flags.endOfStream()) {
+            frame.release();
+            return;
+        }
+        boolean isOnlyPadding = !flags.endOfStream()
+                && flags.paddingPresent()
+                && bytes == 1 + frame.getUnsignedByte(FRAME_HEADER_LENGTH);
+        context.fireChannelRead(frame);
+        if (isOnlyPadding) {
+            countMalformed();
+        } else if (bytes > 0) {
+            countData(context, Math.max(bytes, MIN_FRAME_BYTES));
+        }
+    }
+
+    private void countMalformed() {
+        if (++malformed > MAX_MALFORMED) {
+            disconnect.accept("its calls are not gRPC");
+        }
+    }
+
+    private void countData(ChannelHandlerContext context, int bytes) {
+        bytesSinceMark += bytes;
+        if (bytesSinceMark > WINDOW_BYTES / 8 && (mark == null || mark.isDone())) {
+            bytesSinceMark = 0;
+            mark = context.write(Unpooled.EMPTY_BUFFER);
+        } else if (bytesSinceMark > 2 * WINDOW_BYTES) {
+            disconnect.accept("it ignores flow control");
+        }
+    }
+
+    private static Optional<Http2Stream> stream(ChannelHandlerContext context, int id) {
+        return Optional.ofNullable(context.pipeline().get(Http2ConnectionHandler.class))
+                .map(library -> library.connection().stream(id));
+    }
+}
