@@ -30,7 +30,6 @@ final class FrameLimits extends ChannelInboundHandlerAdapter {
     /** The library's answer repeats the wrong header, in a buffer of up to 32 kB. */
     private static final int MAX_MALFORMED = 100;
 
-    private static final int TYPE_OFFSET = 3;
     private static final int FLAGS_OFFSET = 4;
     private static final int STREAM_OFFSET = 5;
 
@@ -50,8 +49,7 @@ final class FrameLimits extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf frame = (ByteBuf) message;
-        // The preface has a space there, which is no type.
-        byte type = frame.getByte(TYPE_OFFSET);
+        byte type = frame.getByte(FrameSplitter.TYPE_OFFSET);
         int id = frame.getInt(STREAM_OFFSET) & Integer.MAX_VALUE;
         if (!context.channel().isActive()) {
             frame.release();

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -18,6 +19,12 @@ import java.util.function.LongSupplier;
 final class FrameSplitter extends ByteToMessageDecoder {
     private static final int PREFACE_BYTES = 24;
     private static final int HEADER_BYTES = 9;
+
+    /** The preface has a space there, which is no type. */
+    static final int TYPE_OFFSET = 3;
+
+    /** Until the turn ends, their refusals wait in a queue that nothing counts. */
+    private static final int CALLS_PER_TURN = 1_000;
 
     /** The protocol's default, which the library does not raise. */
     private static final int MAX_PAYLOAD_BYTES = 16 << 10;
@@ -48,9 +55,10 @@ final class FrameSplitter extends ByteToMessageDecoder {
             NettyChannels.abort(context.channel());
         } else if (in.readableBytes() >= length) {
             hadPreface = true;
+            boolean isCall = in.getByte(in.readerIndex() + TYPE_OFFSET) == Http2FrameTypes.HEADERS;
             long start = nanos.getAsLong();
             context.fireChannelRead(in.readBytes(length));
-            busyNanos += nanos.getAsLong() - start;
+            busyNanos += Math.max(nanos.getAsLong() - start, isCall ? turnNanos / CALLS_PER_TURN : 0);
             if (isPaused()) {
                 // Unlike an ordinary task, this one runs only after the thread has read its sockets.
                 var unused = context.executor().schedule(() -> resume(context), 0, TimeUnit.NANOSECONDS);

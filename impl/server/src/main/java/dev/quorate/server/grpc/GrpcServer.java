@@ -32,8 +32,8 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.local.LocalAddress;
@@ -45,6 +45,7 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +70,11 @@ public final class GrpcServer implements AutoCloseable {
     /** Clients cancel calls by these frames, for example thousands of watches at once. */
     private static final int MAX_RESETS_PER_SECOND = 10_000;
 
+    /** The library's refusal repeats an unknown method or encoding, with up to nine bytes for each character. */
+    private static final int MAX_NAMES = 200;
+
+    private static final Metadata.Key<String> ENCODING =
+            Metadata.Key.of("grpc-encoding", Metadata.ASCII_STRING_MARSHALLER);
     private static final Attributes.Key<Channel> CONNECTION = Attributes.Key.create("connection");
     private static final Context.Key<GrpcCall> CALL = Context.key("call");
 
@@ -99,19 +105,19 @@ public final class GrpcServer implements AutoCloseable {
         void ended(String method, boolean succeeded, long nanos);
     }
 
-    /** Closes a connection that goes on sending, and reads nothing. Errors have no flow control, so they would pile up. */
-    private final class UnsentLimit extends ChannelInboundHandlerAdapter {
+    /** Closes a connection that reads nothing. Errors have no flow control, so they would pile up. */
+    private final class UnsentLimit extends ChannelOutboundHandlerAdapter {
         @Override
-        public void channelReadComplete(ChannelHandlerContext context) {
-            context.fireChannelReadComplete();
+        public void flush(ChannelHandlerContext context) {
+            context.flush();
             Channel connection = context.channel();
             if (connection.isActive() && connection.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
-                disconnect(connection, "it does not read its answers");
+                abort(connection, "it does not read its answers");
             }
         }
     }
 
-    private void disconnect(Channel connection, String why) {
+    private void abort(Channel connection, String why) {
         log.warn("unsent", "closed the connection of " + connection.remoteAddress() + ": " + why);
         NettyChannels.abort(connection);
     }
@@ -222,7 +228,7 @@ public final class GrpcServer implements AutoCloseable {
             channel.pipeline()
                     .addFirst(new UnsentLimit())
                     .addLast(new FrameSplitter(turnNanos, System::nanoTime))
-                    .addLast(new FrameLimits(why -> disconnect(channel, why)));
+                    .addLast(new FrameLimits(why -> abort(channel, why)));
             entrance.pipeline().fireChannelRead(channel);
         }
     }
@@ -239,6 +245,10 @@ public final class GrpcServer implements AutoCloseable {
     private final class CountingBytes extends ServerStreamTracer.Factory {
         @Override
         public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+            if (method.length() + Objects.toString(headers.get(ENCODING), "").length() > MAX_NAMES) {
+                // The library then resets the stream.
+                throw new StatusException(Code.UNIMPLEMENTED, "the names of the method and the encoding are too long");
+            }
             GrpcCall call = new GrpcCall(GrpcServer.this);
             return new ServerStreamTracer() {
                 @Override

@@ -108,6 +108,20 @@ class FrameLimitsTest {
     }
 
     @Test
+    void unsentBytesAreLimitedAlthoughNothingArrives() throws Exception {
+        connect(0);
+        Channel connection = (Channel) first.get().connection();
+        ByteBuf refusals = Unpooled.wrappedBuffer(new byte[60 << 20]);
+        assertFalse(connection
+                .pipeline()
+                .context(FrameLimits.class)
+                .writeAndFlush(refusals)
+                .await()
+                .isSuccess());
+        assertFalse(connection.isActive());
+    }
+
+    @Test
     void trailersEndTheConnection() throws Exception {
         connect(0);
         send(HEADERS, stream, Unpooled.EMPTY_BUFFER);

@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,6 +67,17 @@ class FrameSplitterTest {
         assertTrue(channel.config().isAutoRead());
         assertEquals(0, input.refCnt());
         assertEquals(List.of("flush", "flush", "complete"), heard);
+    }
+
+    @Test
+    void evenAFastServerBeginsOnlyAThousandCallsInATurn() {
+        channel.pipeline().replace(FrameSplitter.class, "fast", new FrameSplitter(ConnectionTurns.TURN_NANOS, () -> 0));
+        ByteBuf input = frames();
+        for (int call = 0; call < 1_500; call++) {
+            input.writeMedium(0).writeByte(Http2FrameTypes.HEADERS).writeZero(5);
+        }
+        channel.pipeline().fireChannelRead(input);
+        assertEquals(1 + 1_000, lengths().size());
     }
 
     @Test

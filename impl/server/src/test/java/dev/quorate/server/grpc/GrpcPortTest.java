@@ -184,6 +184,15 @@ class GrpcPortTest {
     }
 
     @Test
+    void onlyAShortUnknownNameIsRepeated() {
+        CompletableFuture<Code> refused = new CompletableFuture<>();
+        CompletableFuture<Code> reset = new CompletableFuture<>();
+        begin("x".repeat(1_000), new byte[0], reset);
+        begin("x", new byte[0], refused);
+        assertEquals(List.of(Code.INTERNAL, Code.UNIMPLEMENTED), List.of(reset.join(), refused.join()));
+    }
+
+    @Test
     void aBadRequestFailsOnlyItsCall() {
         assertEquals(Code.RESOURCE_EXHAUSTED, echo(new byte[1 << 18]));
         assertEquals(Code.INTERNAL, echo(new byte[] {-1}));
