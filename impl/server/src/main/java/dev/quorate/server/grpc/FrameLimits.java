@@ -5,7 +5,6 @@ import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -19,7 +18,7 @@ import java.util.function.Consumer;
  * Bounds what the library keeps although no call counts it. It takes the frames of a {@link FrameSplitter}.
  *
  * <p>A refused call stays until the refusal has left. Flow control (RFC 9113, 5.2) stops an honest client that reads nothing. But the library also honours the updates of the
- * window that still wait for the socket, and so would gather requests for ever.
+ * window that still wait for the socket, and so would gather requests for ever. And a call that the client cancels makes room for another one, although it stays.
  */
 final class FrameLimits extends ChannelInboundHandlerAdapter {
     static final int WINDOW_BYTES = NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW;
@@ -35,15 +34,43 @@ final class FrameLimits extends ChannelInboundHandlerAdapter {
 
     private final Consumer<String> disconnect;
 
-    /** An empty write, or null. Until it has left, no later update of the window can have reached the client. */
-    private ChannelFuture mark;
-
-    private long bytesSinceMark;
+    private final Unanswered data = new Unanswered(2 * WINDOW_BYTES, "it ignores flow control");
+    private final Unanswered calls;
     private int malformed;
 
-    /** @param disconnect takes the reason */
-    FrameLimits(Consumer<String> disconnect) {
+    /**
+     * @param maxCalls how many calls a client may have open
+     * @param disconnect takes the reason
+     */
+    FrameLimits(int maxCalls, Consumer<String> disconnect) {
         this.disconnect = disconnect;
+        calls = new Unanswered(maxCalls, "it cancels calls, and does not read its answers");
+    }
+
+    /** Counts what has arrived, until the socket has taken an empty write from that time. No later answer can leave before it. */
+    private final class Unanswered {
+        private final int limit;
+        private final String reason;
+        private int total;
+        private int sinceWrite;
+
+        Unanswered(int limit, String reason) {
+            this.limit = limit;
+            this.reason = reason;
+        }
+
+        void add(ChannelHandlerContext context, int amount) {
+            int batch = limit / 16;
+            total += amount;
+            sinceWrite += amount;
+            if (total > limit + batch) {
+                disconnect.accept(reason);
+            } else if (sinceWrite >= batch) {
+                int covered = sinceWrite;
+                sinceWrite = 0;
+                var unused = context.write(Unpooled.EMPTY_BUFFER).addListener(written -> total -= covered);
+            }
+        }
     }
 
     @Override
@@ -61,7 +88,10 @@ final class FrameLimits extends ChannelInboundHandlerAdapter {
             disconnect.accept("a request has trailers");
         } else {
             context.fireChannelRead(frame);
-            // It answers malformed calls at once. All other answers go through a queue.
+            if (type == Http2FrameTypes.HEADERS) {
+                calls.add(context, 1);
+            }
+            // The library answers malformed calls at once. All other answers go through a queue.
             if ((type == Http2FrameTypes.HEADERS || type == Http2FrameTypes.CONTINUATION)
                     && stream(context, id).filter(Http2Stream::isHeadersSent).isPresent()) {
                 countMalformed();
@@ -84,23 +114,13 @@ final class FrameLimits extends ChannelInboundHandlerAdapter {
         if (isOnlyPadding) {
             countMalformed();
         } else if (bytes > 0) {
-            countData(context, Math.max(bytes, MIN_FRAME_BYTES));
+            data.add(context, Math.max(bytes, MIN_FRAME_BYTES));
         }
     }
 
     private void countMalformed() {
         if (++malformed > MAX_MALFORMED) {
             disconnect.accept("its calls are not gRPC");
-        }
-    }
-
-    private void countData(ChannelHandlerContext context, int bytes) {
-        bytesSinceMark += bytes;
-        if (bytesSinceMark > WINDOW_BYTES / 8 && (mark == null || mark.isDone())) {
-            bytesSinceMark = 0;
-            mark = context.write(Unpooled.EMPTY_BUFFER);
-        } else if (bytesSinceMark > 2 * WINDOW_BYTES) {
-            disconnect.accept("it ignores flow control");
         }
     }
 

@@ -228,7 +228,7 @@ public final class GrpcServer implements AutoCloseable {
             channel.pipeline()
                     .addFirst(new UnsentLimit())
                     .addLast(new FrameSplitter(turnNanos, System::nanoTime))
-                    .addLast(new FrameLimits(why -> abort(channel, why)));
+                    .addLast(new FrameLimits(MAX_CALLS, why -> abort(channel, why)));
             entrance.pipeline().fireChannelRead(channel);
         }
     }

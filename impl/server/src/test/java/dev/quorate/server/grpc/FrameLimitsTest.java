@@ -34,6 +34,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,9 +131,24 @@ class FrameLimitsTest {
     }
 
     @Test
+    void moreCallsThanMayBeOpenNeedASocketThatTakesWrites() {
+        List<String> reasons = new ArrayList<>();
+        EmbeddedChannel channel = new EmbeddedChannel(new FrameLimits(160, reasons::add));
+        IntConsumer begin = id -> channel.writeInbound(frame(HEADERS, new Http2Flags(), id, Unpooled.EMPTY_BUFFER));
+        for (int round = 0; round < 20; round++) {
+            IntStream.range(0, 160 - round % 2).forEach(begin);
+            channel.flush();
+        }
+        assertEquals(List.of(), reasons);
+        IntStream.range(0, 171).forEach(begin);
+        assertFalse(reasons.isEmpty());
+        channel.finishAndReleaseAll();
+    }
+
+    @Test
     void framesWithoutDataCannotPileUp() {
         List<String> reasons = new ArrayList<>();
-        EmbeddedChannel channel = new EmbeddedChannel(new FrameLimits(reasons::add));
+        EmbeddedChannel channel = new EmbeddedChannel(new FrameLimits(160, reasons::add));
         assertFalse(channel.writeInbound(frame(DATA, new Http2Flags(), 1, Unpooled.EMPTY_BUFFER)));
         assertTrue(channel.writeInbound(frame(DATA, new Http2Flags().endOfStream(true), 1, Unpooled.EMPTY_BUFFER)));
         for (int count = 0; count <= 100; count++) {
