@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 /**
  * Bounds what the library keeps although no call counts it. It takes the frames of a {@link FrameSplitter}.
  *
- * <p>A refused call stays until the refusal has left. Flow control (RFC 9113, 5.2) stops an honest client that reads nothing. But the library also honours the updates of the
- * window that still wait for the socket, and so would gather requests for ever. And a call that the client cancels makes room for another one, although it stays.
+ * <p>A refused call stays until the refusal has left. Flow control (RFC 9113, 5.2) stops an honest client that reads
+ * nothing. But the library also honours the updates of the window that still wait for the socket, and so would gather
+ * requests for ever. And a call that the client cancels makes room for another one, although it stays.
  */
 final class FrameLimits extends ChannelInboundHandlerAdapter {
     static final int WINDOW_BYTES = NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW;

@@ -90,7 +90,7 @@ final class GrpcCall implements Call {
         Events<Q> events = new Events<>(called);
         listener = events;
         attempt(() -> {
-            server.hold(memory, bytes(headers));
+            server.hold(memory, bytes(begun, headers));
             events.receiver = called.begin().apply(this);
         });
         begun.request(Integer.MAX_VALUE);
@@ -98,8 +98,11 @@ final class GrpcCall implements Call {
     }
 
     /** The memory of a call with these headers. */
-    static long bytes(Metadata headers) {
-        return CALL_BYTES + 2L * headers.toString().length();
+    static long bytes(ServerCall<?, ?> call, Metadata headers) {
+        return CALL_BYTES
+                + 2L
+                        * (headers.toString().length()
+                                + String.valueOf(call.getAuthority()).length());
     }
 
     /** A part of a request has arrived. */

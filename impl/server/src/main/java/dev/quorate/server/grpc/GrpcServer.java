@@ -189,7 +189,7 @@ public final class GrpcServer implements AutoCloseable {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
         Channel connection = call.getAttributes().get(CONNECTION);
         SharedMemory.Account account = streams.open(connection);
-        if (!account.add(GrpcCall.bytes(headers))) {
+        if (!account.add(GrpcCall.bytes(call, headers))) {
             call.close(Status.RESOURCE_EXHAUSTED, new Metadata());
             return new ServerCall.Listener<>() {};
         }

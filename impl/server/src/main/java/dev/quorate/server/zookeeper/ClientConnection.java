@@ -370,6 +370,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void write() {
+        long sentBefore = sent;
         while (channel.isWritable() && !unread.isEmpty() && !holdsBack()) {
             sent++;
             port.statistics.sent++;
@@ -385,7 +386,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 var unused = written.addListener(done -> count(-next.bytes() - copy));
             }
         }
-        channel.flush();
+        // With TLS, even an empty flush would wait behind a full socket.
+        if (sent > sentBefore) {
+            channel.flush();
+        }
         port.limitReplies();
         if (ending && unread.isEmpty()) {
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
