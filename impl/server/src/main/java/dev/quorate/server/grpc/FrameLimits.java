@@ -4,9 +4,11 @@ import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
 
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
@@ -21,7 +23,7 @@ import java.util.function.Consumer;
  * nothing. But the library also honours the updates of the window that still wait for the socket, and so would gather
  * requests for ever. And a call that the client cancels makes room for another one, although it stays.
  */
-final class FrameLimits extends ChannelInboundHandlerAdapter {
+final class FrameLimits extends ChannelDuplexHandler {
     static final int WINDOW_BYTES = NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW;
 
     /** Even a frame of one byte takes 150 bytes of heap. The shortest message has five, so it counts less than twice. */
@@ -117,6 +119,19 @@ final class FrameLimits extends ChannelInboundHandlerAdapter {
         } else if (bytes > 0) {
             data.add(context, Math.max(bytes, MIN_FRAME_BYTES));
         }
+    }
+
+    /** A short piece of an answer would keep the whole buffer, even when its call is cancelled and counts no more. */
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        Object written = message;
+        if (message instanceof ByteBuf piece
+                && piece.readableBytes() < FrameSplitter.MAX_PAYLOAD_BYTES
+                && (piece.unwrap() != null || piece.readerIndex() > 0 || piece instanceof CompositeByteBuf)) {
+            written = context.alloc().ioBuffer(piece.readableBytes()).writeBytes(piece);
+            piece.release();
+        }
+        var unused = context.write(written, promise);
     }
 
     private void countMalformed() {

@@ -146,6 +146,23 @@ class FrameLimitsTest {
     }
 
     @Test
+    void shortPiecesThatWaitForTheSocketDoNotKeepTheirAnswer() {
+        EmbeddedChannel channel = new EmbeddedChannel(new FrameLimits(160, why -> {}));
+        ByteBuf answer = Unpooled.buffer().writeZero(1 << 20);
+        channel.writeOutbound(
+                answer.readRetainedSlice(1),
+                Unpooled.compositeBuffer().addComponent(true, answer.readRetainedSlice(2)),
+                answer.readerIndex((1 << 20) - 3));
+        assertEquals(0, answer.refCnt());
+        assertEquals(
+                List.of(1, 2, 3),
+                channel.outboundMessages().stream()
+                        .map(piece -> ((ByteBuf) piece).readableBytes())
+                        .toList());
+        channel.finishAndReleaseAll();
+    }
+
+    @Test
     void framesWithoutDataCannotPileUp() {
         List<String> reasons = new ArrayList<>();
         EmbeddedChannel channel = new EmbeddedChannel(new FrameLimits(160, reasons::add));
