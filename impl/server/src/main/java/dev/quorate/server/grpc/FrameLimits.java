@@ -121,12 +121,11 @@ final class FrameLimits extends ChannelDuplexHandler {
         }
     }
 
-    /** A short piece of an answer would keep the whole buffer, even when its call is cancelled and counts no more. */
+    /** A piece of an answer would keep the whole buffer, even when its call is cancelled and counts no more. */
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         Object written = message;
         if (message instanceof ByteBuf piece
-                && piece.readableBytes() < FrameSplitter.MAX_PAYLOAD_BYTES
                 && (piece.unwrap() != null || piece.readerIndex() > 0 || piece instanceof CompositeByteBuf)) {
             written = context.alloc().ioBuffer(piece.readableBytes()).writeBytes(piece);
             piece.release();

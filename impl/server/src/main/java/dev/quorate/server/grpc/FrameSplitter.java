@@ -27,7 +27,7 @@ final class FrameSplitter extends ByteToMessageDecoder {
     private static final int CALLS_PER_TURN = 1_000;
 
     /** The protocol's default, which the library does not raise. */
-    static final int MAX_PAYLOAD_BYTES = 16 << 10;
+    private static final int MAX_PAYLOAD_BYTES = 16 << 10;
 
     /** Twice the window of flow control. Go's client gives up a connection whose socket stays full. */
     static final int READ_AHEAD_BYTES = 2 << 20;

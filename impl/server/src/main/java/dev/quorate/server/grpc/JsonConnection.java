@@ -11,6 +11,7 @@ import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.SharedMemory;
 import io.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -193,7 +194,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private void respond(ChannelHandlerContext context, Page page, boolean keepAlive) {
-        ByteBuf content = ByteBufUtil.writeUtf8(context.alloc(), page.text());
+        ByteBuf content = utf8(context.alloc(), page.text());
         DefaultFullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(page.status()), content);
         response.headers()
@@ -201,6 +202,14 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 .set(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes());
         HttpUtil.setKeepAlive(response, keepAlive);
         var unused = write(context, response).addListener(keepAlive ? written -> {} : ChannelFutureListener.CLOSE);
+    }
+
+    /** Netty would reserve three bytes for each character, while only the written ones are counted. */
+    static ByteBuf utf8(ByteBufAllocator allocator, String text) {
+        int bytes = ByteBufUtil.utf8Bytes(text);
+        ByteBuf buffer = allocator.buffer(bytes);
+        ByteBufUtil.reserveAndWriteUtf8(buffer, text, bytes);
+        return buffer;
     }
 
     private ChannelFuture write(ChannelHandlerContext context, HttpContent part) {
@@ -330,7 +339,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         private void writeLine(String json) {
-            var unused = write(context, new DefaultHttpContent(ByteBufUtil.writeUtf8(context.alloc(), json + "\n")));
+            var unused = write(context, new DefaultHttpContent(utf8(context.alloc(), json + "\n")));
         }
 
         @Override

@@ -53,6 +53,7 @@ class FrameLimitsTest {
 
     private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(true);
     private final CompletableFuture<Call> first = new CompletableFuture<>();
+    private final CompletableFuture<Call> single = new CompletableFuture<>();
     private final CompletableFuture<Long> heldAtEnd = new CompletableFuture<>();
     private final Http2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();
     private final Socket socket = new Socket();
@@ -64,6 +65,7 @@ class FrameLimitsTest {
         Methods methods = new Methods()
                 .addStream("test/First", EMPTY, call -> request -> first.complete(call))
                 .addStream("test/Last", EMPTY, call -> request -> heldAtEnd.complete(held()))
+                .add("test/Single", EMPTY, (request, call) -> single.complete(call))
                 .addStream("test/Ended", EMPTY, call -> {
                     call.reply(EMPTY);
                     return request -> {};
@@ -88,7 +90,7 @@ class FrameLimitsTest {
         port.close();
     }
 
-    /** Either the window is closed, or the socket fills. A call with one request is not answered while its client can send. */
+    /** Either the window is closed, or the socket fills.  */
     static Stream<Arguments> calls() {
         return Stream.of("Ended", "Refused", "Unknown", "Malformed")
                 .flatMap(method -> Stream.of(Arguments.of(method, 0), Arguments.of(method, 1 << 30)));
@@ -123,6 +125,19 @@ class FrameLimitsTest {
         assertFalse(connection.isActive());
     }
 
+    /** The limits rely on this habit of the library: after a short answer, nothing would count a second request. */
+    @Test
+    void aSingleRequestIsNotAnsweredWhileItsClientCanSend() throws Exception {
+        connect(0);
+        begin("Single");
+        ByteBuf end = frame(DATA, new Http2Flags().endOfStream(true), stream, Unpooled.EMPTY_BUFFER);
+        begin("Last");
+        heldAtEnd.get();
+        assertFalse(single.isDone());
+        socket.getOutputStream().write(ByteBufUtil.getBytes(end));
+        single.get();
+    }
+
     @Test
     void trailersEndTheConnection() throws Exception {
         connect(0);
@@ -146,16 +161,16 @@ class FrameLimitsTest {
     }
 
     @Test
-    void shortPiecesThatWaitForTheSocketDoNotKeepTheirAnswer() {
+    void piecesThatWaitForTheSocketDoNotKeepTheirAnswer() {
         EmbeddedChannel channel = new EmbeddedChannel(new FrameLimits(160, why -> {}));
         ByteBuf answer = Unpooled.buffer().writeZero(1 << 20);
         channel.writeOutbound(
-                answer.readRetainedSlice(1),
+                answer.readRetainedSlice(PIECE),
                 Unpooled.compositeBuffer().addComponent(true, answer.readRetainedSlice(2)),
                 answer.readerIndex((1 << 20) - 3));
         assertEquals(0, answer.refCnt());
         assertEquals(
-                List.of(1, 2, 3),
+                List.of(PIECE, 2, 3),
                 channel.outboundMessages().stream()
                         .map(piece -> ((ByteBuf) piece).readableBytes())
                         .toList());

@@ -7,6 +7,9 @@ import dev.quorate.server.etcd.Schema;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Status.Code;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +54,15 @@ class JsonMessagesTest {
                 1_000,
                 stream.requests("{}".repeat(1_000), WatchRequest.parser()).size());
         assertThrows(StatusException.class, () -> stream.requests("{}".repeat(1_001), WatchRequest.parser()));
+    }
+
+    @Test
+    void anAnswerTakesNoMoreMemoryThanIsCounted() {
+        String text = "a\u00e9\u20ac\ud83d\ude00";
+        ByteBuf buffer = JsonConnection.utf8(UnpooledByteBufAllocator.DEFAULT, text);
+        assertEquals(text, buffer.toString(StandardCharsets.UTF_8));
+        assertEquals(10, buffer.capacity());
+        buffer.release();
     }
 
     @Test
