@@ -14,6 +14,7 @@ import dev.quorate.zookeeper.Watches;
 import dev.quorate.zookeeper.Watches.Event;
 import dev.quorate.zookeeper.Watches.Fired;
 import dev.quorate.zookeeper.Watches.Resumed;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** The replica's thread reads it, too. */
     private final Map<Long, SessionClient> clients = new ConcurrentHashMap<>();
 
-    /** The clients that wait for their session. After an interruption, that answer never comes. */
+    /** The clients that have asked for a session, even if they have left. After an interruption, that answer never comes. */
     private final Set<SessionClient> connecting = new LinkedHashSet<>();
 
     private Optional<State> state = Optional.empty();
@@ -178,6 +179,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         state = Optional.empty();
         List.copyOf(clients.values()).forEach(SessionClient::disconnect);
         List.copyOf(connecting).forEach(SessionClient::disconnect);
+        connecting.clear();
     }
 
     @Override
@@ -304,7 +306,10 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         service.touch(session);
     }
 
-    void addConnecting(SessionClient client) {
+    void addConnecting(SessionClient client) throws IOException {
+        if (connecting.size() >= ClientPort.MAX_CONNECTIONS) {
+            throw new IOException(connecting.size() + " requests for sessions wait already");
+        }
         connecting.add(client);
     }
 

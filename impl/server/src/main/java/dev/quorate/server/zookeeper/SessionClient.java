@@ -183,8 +183,8 @@ final class SessionClient {
         }
         identities = connection.identities();
         int timeout = Math.max(port.config.minTimeout(), Math.min(port.config.maxTimeout(), request.getTimeOut()));
-        connection.pause();
         frontEnd.addConnecting(this);
+        connection.pause();
         int millis = timeout / 3 + Math.min(timeout / 3, port.config.tickMillis());
         long deadline = frontEnd.host().nanos() + TimeUnit.MILLISECONDS.toNanos(millis);
         frontEnd.submit(
@@ -464,7 +464,6 @@ final class SessionClient {
 
     /** The connection has ended. Nothing more will arrive. */
     void closed() {
-        frontEnd.removeConnecting(this);
         session.ifPresent(open -> frontEnd.remove(open.session(), this));
     }
 }

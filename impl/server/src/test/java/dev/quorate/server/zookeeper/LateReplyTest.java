@@ -31,12 +31,7 @@ import org.junit.jupiter.api.Test;
 class LateReplyTest {
     private static final InetSocketAddress ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
 
-    private final EmbeddedChannel channel = new EmbeddedChannel() {
-        @Override
-        protected SocketAddress remoteAddress0() {
-            return ADDRESS;
-        }
-    };
+    private final EmbeddedChannel channel = newChannel();
     private final Queue<Runnable> commits = new ArrayDeque<>();
     private final ClientPort port = new ClientPort(
             ClientPort.Config.of(ADDRESS, Optional.empty(), Optional.empty()),
@@ -83,6 +78,39 @@ class LateReplyTest {
         channel.runPendingTasks();
         channel.runPendingTasks();
         assertEquals(0, channel.outboundMessages().size());
+    }
+
+    @Test
+    void clientsThatLeaveAtOnceCannotPileUpRequestsForSessions() {
+        for (int count = 0; count <= ClientPort.MAX_CONNECTIONS; count++) {
+            connectAndLeave();
+        }
+        assertEquals(ClientPort.MAX_CONNECTIONS, commits.size());
+
+        commits.clear();
+        port.frontEnd.interrupted("no leader");
+        port.frontEnd.listen();
+        channel.runPendingTasks();
+        connectAndLeave();
+        assertEquals(1, commits.size());
+    }
+
+    private void connectAndLeave() {
+        EmbeddedChannel other = newChannel();
+        port.accept(other, Optional.empty());
+        other.writeInbound(
+                Packets.write(other.alloc(), List.of(new ConnectRequest(0, 0, 30_000, 0, new byte[16], false))));
+        other.finishAndReleaseAll();
+        channel.runPendingTasks();
+    }
+
+    private static EmbeddedChannel newChannel() {
+        return new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return ADDRESS;
+            }
+        };
     }
 
     private void send(Record... records) {
