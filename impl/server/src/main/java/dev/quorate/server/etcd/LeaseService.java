@@ -18,7 +18,6 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -77,7 +76,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         private boolean isFinished;
 
         /** Suppose that the call failed for too many renewals. Its client would send them all again, until the leases end. */
-        private Set<Long> queued = new LinkedHashSet<>();
+        private final Set<Long> queued = ShrinkingMap.newSet();
 
         KeepAlive(Call call) {
             this.call = call;
@@ -134,7 +133,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         /** An open renewal outlives the call, and nothing counts the queue any more. */
         @Override
         public void closed() {
-            queued = new LinkedHashSet<>();
+            queued.clear();
         }
 
         private void endIfDone() {

@@ -213,7 +213,7 @@ final class WatchHub implements FrontEnd.Listener {
     /** The client of a watch is ready. */
     void resume(ClientWatch watch) {
         if (behind.containsKey(watch) && watch.stream.isReady()) {
-            next.computeIfAbsent(watch.stream, none -> new LinkedHashSet<>()).add(watch);
+            next.computeIfAbsent(watch.stream, none -> ShrinkingMap.newSet()).add(watch);
             schedule();
         }
     }

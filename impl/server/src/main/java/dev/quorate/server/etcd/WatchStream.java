@@ -12,8 +12,6 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -35,10 +33,10 @@ final class WatchStream implements Receiver<WatchRequest> {
     private final WatchHub hub;
     private final FrontEnd frontEnd;
     private final Call call;
-    private final Map<Long, ClientWatch> watches = new LinkedHashMap<>();
+    private final Map<Long, ClientWatch> watches = new ShrinkingMap<>();
 
     /** The watches that may not be up to date. A request for progress need not look at the others. */
-    private final Set<ClientWatch> doubtful = new LinkedHashSet<>();
+    private final Set<ClientWatch> doubtful = ShrinkingMap.newSet();
 
     private long nextId;
     private boolean isFinished;

@@ -56,9 +56,9 @@ import org.slf4j.LoggerFactory;
 public final class GrpcServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcServer.class);
 
-    /** For each connection. Even a refused call takes up to 12 kB, until its client reads the refusal. */
+    /** For each connection. A refused call takes up to 3 kB while it is open, and as many calls again may wait for the socket. */
     private static final int MAX_CALLS =
-            (int) Math.min(100_000, Runtime.getRuntime().maxMemory() / 4 / (12 << 10));
+            (int) Math.min(100_000, Runtime.getRuntime().maxMemory() / (48 << 10));
 
     /** Enough for the headers and trailers of all these calls. */
     private static final long MAX_UNSENT_BYTES = (1 << 20) + 512L * MAX_CALLS;
@@ -73,6 +73,11 @@ public final class GrpcServer implements AutoCloseable {
     /** The library's refusal repeats an unknown method or encoding, with up to nine bytes for each character. */
     private static final int MAX_NAMES = 200;
 
+    /** Even a refused call keeps its authority. The client of etcd 3.5.0 lists all its endpoints there. */
+    private static final int MAX_AUTHORITY = 1_000;
+
+    private static final Metadata.Key<String> ACCEPTED_ENCODINGS =
+            Metadata.Key.of("grpc-accept-encoding", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> ENCODING =
             Metadata.Key.of("grpc-encoding", Metadata.ASCII_STRING_MARSHALLER);
     private static final Attributes.Key<Channel> CONNECTION = Attributes.Key.create("connection");
@@ -249,8 +254,18 @@ public final class GrpcServer implements AutoCloseable {
                 // The library then resets the stream.
                 throw new StatusException(Code.UNIMPLEMENTED, "the names of the method and the encoding are too long");
             }
+            // No answer is compressed, and the library would keep this header even for a refused call.
+            headers.discardAll(ACCEPTED_ENCODINGS);
             GrpcCall call = new GrpcCall(GrpcServer.this);
             return new ServerStreamTracer() {
+                @Override
+                public void serverCallStarted(ServerCallInfo<?, ?> begun) {
+                    Channel connection = begun.getAttributes().get(CONNECTION);
+                    if (Objects.toString(begun.getAuthority(), "").length() > MAX_AUTHORITY) {
+                        abort(connection, "the authority of a call is too long");
+                    }
+                }
+
                 @Override
                 public Context filterContext(Context context) {
                     return context.withValue(CALL, call);

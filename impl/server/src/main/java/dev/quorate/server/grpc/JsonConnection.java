@@ -12,7 +12,6 @@ import dev.quorate.server.peers.SharedMemory;
 import io.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -206,10 +205,8 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     /** Netty would reserve three bytes for each character, while only the written ones are counted. */
     static ByteBuf utf8(ByteBufAllocator allocator, String text) {
-        int bytes = ByteBufUtil.utf8Bytes(text);
-        ByteBuf buffer = allocator.buffer(bytes);
-        ByteBufUtil.reserveAndWriteUtf8(buffer, text, bytes);
-        return buffer;
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return allocator.buffer(bytes.length).writeBytes(bytes);
     }
 
     private ChannelFuture write(ChannelHandlerContext context, HttpContent part) {

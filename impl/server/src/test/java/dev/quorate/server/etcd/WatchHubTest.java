@@ -14,8 +14,10 @@ import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.replica.HeapSize;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
+import io.etcd.jetcd.api.WatchCancelRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
@@ -25,6 +27,7 @@ import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +117,22 @@ class WatchHubTest {
                 .build());
         thread.runPendingTasks();
         call.sent.clear();
+    }
+
+    @Test
+    void cancelledWatchesLeaveNothingInTheirStream() {
+        for (int count = 0; count < 5_000; count++) {
+            stream.received(WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.getDefaultInstance())
+                    .build());
+        }
+        for (int id = 1; id <= 5_000; id++) {
+            stream.received(WatchRequest.newBuilder()
+                    .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(id))
+                    .build());
+        }
+        long bytes = HeapSize.withoutBuffers(stream, Set.of(WatchHub.class, FrontEnd.class, SlowCall.class));
+        assertTrue(bytes < 4_000, bytes + " bytes");
     }
 
     private void apply(Request request) {

@@ -59,6 +59,7 @@ class FrameLimitsTest {
     private final Socket socket = new Socket();
     private GrpcPort port;
     private int stream = -1;
+    private String authority = "test";
 
     @BeforeEach
     void open() throws IOException {
@@ -136,6 +137,16 @@ class FrameLimitsTest {
         assertFalse(single.isDone());
         socket.getOutputStream().write(ByteBufUtil.getBytes(end));
         single.get();
+    }
+
+    @Test
+    void theHeadersThatOutliveARefusalCannotBeLong() throws Exception {
+        authority = "a".repeat(1_000);
+        connect(0);
+        assertEquals(Optional.empty(), first.get().header("grpc-accept-encoding"));
+        authority += "a";
+        sendHeaders("Refused");
+        assertEquals(0, heldAtEnd.get());
     }
 
     @Test
@@ -217,18 +228,23 @@ class FrameLimitsTest {
 
     /** Sends the headers and an empty request. */
     private void begin(String method) throws IOException, Http2Exception {
+        sendHeaders(method);
+        send(DATA, stream, Unpooled.buffer().writeZero(5));
+    }
+
+    private void sendHeaders(String method) throws IOException, Http2Exception {
         Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")
                 .scheme("http")
-                .authority("test")
+                .authority(authority)
                 .path("/test/" + method)
                 .add("te", "trailers")
+                .add("grpc-accept-encoding", "gzip")
                 .add("content-type", method.equals("Malformed") ? "x".repeat(7_000) : "application/grpc");
         ByteBuf encoded = Unpooled.buffer();
         stream += 2;
         encoder.encodeHeaders(stream, headers, encoded);
         send(HEADERS, stream, encoded);
-        send(DATA, stream, Unpooled.buffer().writeZero(5));
     }
 
     private void send(byte type, int id, ByteBuf payload) throws IOException {

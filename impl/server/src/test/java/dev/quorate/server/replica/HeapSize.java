@@ -32,7 +32,7 @@ public final class HeapSize {
     }
 
     /** The bytes of all that an object reaches, but for buffers, and without passing through objects of some classes. */
-    static long withoutBuffers(Object root, Set<Class<?>> outside) {
+    public static long withoutBuffers(Object root, Set<Class<?>> outside) {
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Object> open = new ArrayList<>(List.of(root));
         long bytes = 0;
