@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +37,7 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
 
     GrpcServer start() throws IOException {
         Methods methods = new Methods().add(Connector.METHOD, BytesValue.getDefaultInstance(), this::ask);
-        return new GrpcServer(methods, MAX_REQUEST_BYTES, CONNECTION_AGE, (method, succeeded, nanos) -> {}, List.of());
+        return new GrpcServer(methods, MAX_REQUEST_BYTES, CONNECTION_AGE, (method, succeeded, nanos) -> {});
     }
 
     private void ask(BytesValue request, Call call) {

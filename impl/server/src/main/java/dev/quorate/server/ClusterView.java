@@ -1,5 +1,6 @@
 package dev.quorate.server;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
@@ -112,11 +113,12 @@ record ClusterView(
                     // A certificate shows an id, but no address. A removed server could claim that of a new one.
                     .filter(one -> config.tls().isEmpty() || !wasRemoved(Set.of(one.name())))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("no new server is waiting at " + address
-                            + "; start it first, with an empty data folder, and the cluster's servers and itself in --cluster"
-                            + (config.tls().isEmpty()
-                                    ? ""
-                                    : ". Only `quorate admin add` accepts the id of a removed server")));
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "no new server is waiting at " + Ascii.truncate(address.toString(), 100, "...")
+                                    + "; start it first, with an empty data folder, and the cluster's servers and itself in --cluster"
+                                    + (config.tls().isEmpty()
+                                            ? ""
+                                            : ". Only `quorate admin add` accepts the id of a removed server")));
             changes(client).add(id, isLearner ? Role.LEARNER : Role.VOTER);
         });
     }

@@ -107,7 +107,9 @@ class CutOffServerTest {
                         StatusRuntimeException.class,
                         () -> HealthGrpc.newBlockingStub(patient).check(huge))
                 .getMessage();
-        assertTrue(refusal.matches("(RESOURCE_EXHAUSTED|CANCELLED).{0,100}"), () -> refusal.substring(0, 40));
+        assertEquals("NOT_FOUND: unknown service", refusal);
+        var reports = HealthGrpc.newBlockingStub(patient).watch(HealthCheckRequest.getDefaultInstance());
+        assertEquals(ServingStatus.SERVING, reports.next().getStatus());
         assertEquals("200 {\"health\":\"true\",\"reason\":\"\"}", get("/health"));
         assertTrue(get("/metrics").contains("\nquorate_applied_index"));
         Stream<?> waiting = watch(patient);
@@ -120,6 +122,7 @@ class CutOffServerTest {
 
         assertEquals(NO_LEADER, watch.end.get());
         assertEquals(NO_LEADER, lease.end.get());
+        assertEquals(ServingStatus.NOT_SERVING, reports.next().getStatus());
         assertEquals(NO_LEADER, watch(demanding).end.get());
         assertEquals(
                 NO_LEADER,

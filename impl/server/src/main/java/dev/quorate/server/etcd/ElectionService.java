@@ -53,6 +53,8 @@ final class ElectionService implements FrontEnd.Listener {
     private Receiver<CampaignRequest> campaign(Call call) {
         return NameClaims.waitFor(request -> {
             ByteString name = request.getName();
+            // The claim has a copy of its own.
+            call.hold(name.size());
             return claims.claim(
                     name,
                     request.getLease(),

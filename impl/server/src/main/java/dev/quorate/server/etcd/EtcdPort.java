@@ -14,8 +14,6 @@ import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.server.service.ServerView;
 import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Status.Code;
-import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
-import io.grpc.protobuf.services.HealthStatusManager;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -83,11 +81,9 @@ public final class EtcdPort implements AutoCloseable {
             Supplier<String> metrics)
             throws IOException {
         Methods methods = new Methods();
-        HealthStatusManager health = new HealthStatusManager();
-        GrpcPort port = new GrpcPort(
-                methods,
-                new GrpcServer(
-                        methods, MAX_MESSAGE_BYTES, Optional.empty(), meter, List.of(health.getHealthService())));
+        HealthService health = new HealthService();
+        health.addTo(methods);
+        GrpcPort port = new GrpcPort(methods, new GrpcServer(methods, MAX_MESSAGE_BYTES, Optional.empty(), meter));
         ExecutorService helper = Executors.newSingleThreadExecutor(new DefaultThreadFactory("quorate-etcd", true));
         FrontEnd frontEnd =
                 start(methods, service, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);
@@ -96,9 +92,7 @@ public final class EtcdPort implements AutoCloseable {
         long start = System.nanoTime();
         port.holdWhile(() -> (view.isRefused() && !frontEnd.hasLeader())
                 || (!frontEnd.hasServed() && (mayCatchUp(view) || System.nanoTime() - start < SEARCH_NANOS)));
-        Runnable report = () -> health.setStatus(
-                HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
-                frontEnd.hasState() && frontEnd.hasLeader() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+        Runnable report = () -> health.report(frontEnd.hasState() && frontEnd.hasLeader());
         Future<?> unused = port.thread().scheduleWithFixedDelay(report, 0, HEALTH_MILLIS, TimeUnit.MILLISECONDS);
         unused = port.thread().scheduleWithFixedDelay(port::secondPassed, 1, 1, TimeUnit.SECONDS);
         try {

@@ -86,6 +86,7 @@ final class NameClaims implements FrontEnd.Listener {
             predecessor = recipe.predecessor(state).map(KeyValue::withoutValue);
             if (!recipe.isQueued(state, written)) {
                 waiting.remove(this);
+                predecessor = Optional.empty();
                 throw new StatusException(Code.UNKNOWN, "the lease has ended, or somebody has deleted the key");
             } else if (predecessor.isEmpty() && hasWaited) {
                 // This server may be seconds behind. As in etcd, it makes sure that the lock has not moved on.

@@ -1,5 +1,6 @@
 package dev.quorate.server.grpc;
 
+import com.google.common.base.CharMatcher;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import dev.quorate.server.grpc.Methods.Method;
@@ -25,6 +26,9 @@ final class GrpcCall implements Call {
     /** The memory of a call itself. */
     private static final int CALL_BYTES = 4 << 10;
 
+    /** That has room for this many headers. */
+    private static final int USUAL_HEADERS = 8;
+
     /** A call may always hold this much for requests, and for answers. So an open stream can keep a lease alive. */
     private static final int FEW_BYTES = 2 << 10;
 
@@ -33,14 +37,17 @@ final class GrpcCall implements Call {
 
     private static final int RETRY_MILLIS = 50;
 
-    /** The requests of the library's own services only name a service, in a few pieces at most. */
-    private static final int LIBRARY_BYTES = 1 << 10;
+    /** How much of a request may still arrive after the end of its call. */
+    private static final int LATE_BYTES = 1 << 10;
+
+    /** The memory of a header, besides its characters. */
+    private static final int HEADER_BYTES = 64;
 
     private final GrpcServer server;
     private Metadata headers;
     private final long since = System.nanoTime();
 
-    /** Null until the call begins, and so for ever if the library serves it. */
+    /** Null until the call begins. No request is read before that. */
     private Method<?> method;
 
     /** Null again when the call is complete. It has some of the headers, and the whole connection. */
@@ -98,26 +105,25 @@ final class GrpcCall implements Call {
     }
 
     /** The memory of a call with these headers. */
-    static long bytes(ServerCall<?, ?> call, Metadata headers) {
+    private static long bytes(ServerCall<?, ?> call, Metadata headers) {
+        String text = headers.toString();
+        long further = Math.max(0, CharMatcher.is('=').countIn(text) - USUAL_HEADERS);
         return CALL_BYTES
-                + 2L
-                        * (headers.toString().length()
-                                + String.valueOf(call.getAuthority()).length());
+                + HEADER_BYTES * further
+                + 2L * (text.length() + String.valueOf(call.getAuthority()).length());
     }
 
     /** A part of a request has arrived. */
     void arrived(long bytes) {
-        long counted = requestBytes == 0 ? bytes : Math.max(bytes, method == null ? LIBRARY_BYTES / 4 : PIECE_BYTES);
+        long counted = requestBytes == 0 ? bytes : Math.max(bytes, PIECE_BYTES);
         // The end of a call may wait behind unread answers, while the library goes on gathering a request.
-        if ((method == null || (hasEnded && queued > 0)) && counted > LIBRARY_BYTES - requestBytes) {
+        if (hasEnded && queued > 0 && counted > LATE_BYTES - requestBytes) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the request is too large")
                     .asRuntimeException();
         }
         requestBytes += counted;
-        if (method != null) {
-            attempt(() -> hold(counted));
-        }
+        attempt(() -> hold(counted));
     }
 
     @Override

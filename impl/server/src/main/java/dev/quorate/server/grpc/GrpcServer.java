@@ -1,17 +1,18 @@
 package dev.quorate.server.grpc;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.quorate.server.grpc.Methods.Method;
 import dev.quorate.server.peers.CertificateIdentity;
 import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.Port;
+import dev.quorate.server.peers.Printable;
 import dev.quorate.server.peers.ProtocolDetection;
 import dev.quorate.server.peers.RateLimitedLog;
 import dev.quorate.server.peers.RefusedException;
 import dev.quorate.server.peers.SharedMemory;
 import dev.quorate.server.peers.TlsContext;
 import io.grpc.Attributes;
-import io.grpc.BindableService;
 import io.grpc.Codec;
 import io.grpc.Context;
 import io.grpc.DecompressorRegistry;
@@ -19,13 +20,9 @@ import io.grpc.Grpc;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.ServerTransportFilter;
-import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBufAllocator;
@@ -43,7 +40,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,7 +66,7 @@ public final class GrpcServer implements AutoCloseable {
     /** Clients cancel calls by these frames, for example thousands of watches at once. */
     private static final int MAX_RESETS_PER_SECOND = 10_000;
 
-    /** The library's refusal repeats an unknown method or encoding, with up to nine bytes for each character. */
+    /** A refusal keeps an unknown method, and repeats an unknown encoding with up to nine bytes for each character. */
     private static final int MAX_NAMES = 200;
 
     /** Even a refused call keeps its authority. The client of etcd 3.5.0 lists all its endpoints there. */
@@ -153,11 +149,8 @@ public final class GrpcServer implements AutoCloseable {
      *
      * @param maxBytes maximum size of a message from a client
      * @param age after this time, a connection takes no more calls; after twice this time, it is closed
-     * @param standard services of the library
      */
-    public GrpcServer(
-            Methods methods, int maxBytes, Optional<Duration> age, Meter meter, List<BindableService> standard)
-            throws IOException {
+    public GrpcServer(Methods methods, int maxBytes, Optional<Duration> age, Meter meter) throws IOException {
         this.maxBytes = maxBytes;
         this.meter = meter;
         GrpcClient.quietLibrary();
@@ -185,21 +178,8 @@ public final class GrpcServer implements AutoCloseable {
         age.map(Duration::toMillis)
                 .ifPresent(millis -> builder.maxConnectionAge(millis, TimeUnit.MILLISECONDS)
                         .maxConnectionAgeGrace(millis, TimeUnit.MILLISECONDS));
-        standard.forEach(service -> builder.addService(ServerInterceptors.intercept(service, this::beginStandard)));
-        server = builder.build().start();
-    }
 
-    /** The calls of the library's own services take memory, too. */
-    private <Q, R> ServerCall.Listener<Q> beginStandard(
-            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
-        Channel connection = call.getAttributes().get(CONNECTION);
-        SharedMemory.Account account = streams.open(connection);
-        if (!account.add(GrpcCall.bytes(call, headers))) {
-            call.close(Status.RESOURCE_EXHAUSTED, new Metadata());
-            return new ServerCall.Listener<>() {};
-        }
-        Context.current().addListener(ended -> account.clear(), connection.eventLoop());
-        return service.startCall(call, headers);
+        server = builder.build().start();
     }
 
     /** Closes all connections. Must run on the one thread that they all have. */
@@ -289,8 +269,16 @@ public final class GrpcServer implements AutoCloseable {
 
         @Override
         public ServerMethodDefinition<?, ?> lookupMethod(String name, String authority) {
-            return known.computeIfAbsent(
-                    name, path -> methods.find(path).map(Registry::define).orElse(null));
+            return methods.find(name)
+                    .<ServerMethodDefinition<?, ?>>map(method -> known.computeIfAbsent(name, same -> define(method)))
+                    .orElseGet(() -> unknown(name));
+        }
+
+        /** The library's own refusal would bypass the limits of a call. */
+        private static ServerMethodDefinition<?, ?> unknown(String name) {
+            return define(new Method<>(name, Empty.getDefaultInstance(), true, false, call -> {
+                throw new StatusException(Code.UNIMPLEMENTED, "unknown method " + Printable.name(name));
+            }));
         }
 
         private static <Q extends Message> ServerMethodDefinition<?, ?> define(Method<Q> method) {

@@ -109,6 +109,8 @@ public final class BackupStream implements AutoCloseable {
     public synchronized void close() {
         isClosed = true;
         wanted.completeExceptionally(givenUp());
+        // An earlier result would keep its piece.
+        wanted = CompletableFuture.failedFuture(givenUp());
         notifyAll();
     }
 

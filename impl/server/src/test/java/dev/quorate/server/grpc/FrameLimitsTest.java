@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library forgets a call only when its end has left. A client can prevent that, and go on sending. */
 @Timeout(60)
@@ -74,8 +75,7 @@ class FrameLimitsTest {
                 .addStream("test/Refused", EMPTY, call -> {
                     throw new StatusException(Code.UNAVAILABLE, "refused");
                 });
-        port = new GrpcPort(
-                methods, new GrpcServer(methods, 1 << 20, Optional.empty(), (method, ok, nanos) -> {}, List.of()));
+        port = new GrpcPort(methods, new GrpcServer(methods, 1 << 20, Optional.empty(), (method, ok, nanos) -> {}));
         port.listen(Transport.Config.local(0), Optional.empty(), names -> false);
         socket.setReceiveBufferSize(PIECE);
         socket.connect(port.address());
@@ -139,13 +139,14 @@ class FrameLimitsTest {
         single.get();
     }
 
-    @Test
-    void theHeadersThatOutliveARefusalCannotBeLong() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"Refused", "Unknown"})
+    void theHeadersThatOutliveARefusalCannotBeLong(String method) throws Exception {
         authority = "a".repeat(1_000);
         connect(0);
         assertEquals(Optional.empty(), first.get().header("grpc-accept-encoding"));
         authority += "a";
-        sendHeaders("Refused");
+        sendHeaders(method);
         assertEquals(0, heldAtEnd.get());
     }
 

@@ -56,7 +56,7 @@ class GrpcPortTest {
                 .add("test/Wait", PART, (request, call) -> waiting.complete(call))
                 .addPage("/slow", query -> slowPage)
                 .addStream("test/Flood", PART, Flood::new);
-        server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
+        server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {});
         port = new GrpcPort(methods, server);
         port.listen(Transport.Config.local(0), Optional.empty(), names -> false);
         channel = connect();

@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,7 +32,7 @@ final class Nodes {
         Methods methods = new Methods()
                 .add(Connector.METHOD, BytesValue.getDefaultInstance(), (request, call) -> call.reply(request));
         try {
-            return new GrpcServer(methods, 1 << 20, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
+            return new GrpcServer(methods, 1 << 20, Optional.empty(), (method, succeeded, nanos) -> {});
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
