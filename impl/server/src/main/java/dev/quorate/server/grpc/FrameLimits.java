@@ -6,6 +6,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
@@ -40,6 +41,7 @@ final class FrameLimits extends ChannelDuplexHandler {
     private final Unanswered data = new Unanswered(2 * WINDOW_BYTES, "it ignores flow control");
     private final Unanswered calls;
     private int malformed;
+    private int latestDataBytes;
 
     /**
      * @param maxCalls how many calls a client may have open
@@ -110,6 +112,7 @@ final class FrameLimits extends ChannelDuplexHandler {
             frame.release();
             return;
         }
+        latestDataBytes = bytes;
         boolean isOnlyPadding = !flags.endOfStream()
                 && flags.paddingPresent()
                 && bytes == 1 + frame.getUnsignedByte(FRAME_HEADER_LENGTH);
@@ -131,6 +134,12 @@ final class FrameLimits extends ChannelDuplexHandler {
             piece.release();
         }
         var unused = context.write(written, promise);
+    }
+
+    /** The length of the frame of data that the library is reading; 0 if the connection has ended. */
+    static int latestDataBytes(Channel connection) {
+        FrameLimits limits = connection.pipeline().get(FrameLimits.class);
+        return limits == null ? 0 : limits.latestDataBytes;
     }
 
     private void countMalformed() {

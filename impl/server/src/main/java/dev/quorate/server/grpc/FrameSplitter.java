@@ -57,7 +57,8 @@ final class FrameSplitter extends ByteToMessageDecoder {
             hadPreface = true;
             boolean isCall = in.getByte(in.readerIndex() + TYPE_OFFSET) == Http2FrameTypes.HEADERS;
             long start = nanos.getAsLong();
-            context.fireChannelRead(in.readBytes(length));
+            // Not from the pool, where each frame that stays could keep a whole chunk.
+            context.fireChannelRead(Unpooled.buffer(length).writeBytes(in, length));
             busyNanos += Math.max(nanos.getAsLong() - start, isCall ? turnNanos / CALLS_PER_TURN : 0);
             if (isPaused()) {
                 // Unlike an ordinary task, this one runs only after the thread has read its sockets.

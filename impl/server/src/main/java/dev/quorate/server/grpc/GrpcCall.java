@@ -146,6 +146,9 @@ final class GrpcCall implements Call {
         private Receiver<Q> receiver = refused -> {};
         private boolean hasMessage;
 
+        /** The frame in which the last message has ended. The library keeps it if it has a byte of the next one. */
+        private int frameBytes;
+
         Events(Method<Q> called) {
             this.called = called;
         }
@@ -170,6 +173,9 @@ final class GrpcCall implements Call {
                 if (called.isStream()) {
                     // Within days, a stream could use up the number that was requested at first.
                     call.request(1);
+                    int latest = FrameLimits.latestDataBytes(connection);
+                    hold((long) latest - frameBytes);
+                    frameBytes = latest;
                 }
                 // In other calls, a request counts until it is answered.
                 long freed = called.isStream() ? requestBytes : 0;

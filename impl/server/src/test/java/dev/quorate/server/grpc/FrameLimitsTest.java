@@ -7,6 +7,7 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -18,6 +19,8 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -57,6 +60,7 @@ class FrameLimitsTest {
     private final CompletableFuture<Call> single = new CompletableFuture<>();
     private final CompletableFuture<Long> heldAtEnd = new CompletableFuture<>();
     private final Http2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();
+    private final List<ByteBuf> frames = new ArrayList<>();
     private final Socket socket = new Socket();
     private GrpcPort port;
     private int stream = -1;
@@ -82,7 +86,12 @@ class FrameLimitsTest {
     }
 
     private long held() {
-        return buffers.metric().usedDirectMemory() + buffers.metric().usedHeapMemory();
+        return buffers.metric().usedDirectMemory()
+                + buffers.metric().usedHeapMemory()
+                + frames.stream()
+                        .filter(frame -> frame.refCnt() > 0)
+                        .mapToLong(ByteBuf::capacity)
+                        .sum();
     }
 
     @AfterEach
@@ -109,6 +118,18 @@ class FrameLimitsTest {
         begin("First");
         Channel connection = (Channel) first.get().connection();
         connection.config().setAllocator(buffers).setOption(ChannelOption.SO_SNDBUF, PIECE);
+        connection
+                .pipeline()
+                .addAfter(
+                        connection.pipeline().context(FrameSplitter.class).name(),
+                        "frames",
+                        new ChannelInboundHandlerAdapter() {
+                            @Override
+                            public void channelRead(ChannelHandlerContext context, Object frame) {
+                                frames.add((ByteBuf) frame);
+                                context.fireChannelRead(frame);
+                            }
+                        });
         var unused = connection.closeFuture().addListener(closed -> heldAtEnd.complete(0L));
     }
 
@@ -148,6 +169,31 @@ class FrameLimitsTest {
         authority += "a";
         sendHeaders(method);
         assertEquals(0, heldAtEnd.get());
+    }
+
+    @Test
+    void aFrameThatStaysForOneByteCounts() throws Exception {
+        connect(0);
+        byte[] request =
+                BytesValue.of(ByteString.copyFrom(new byte[PIECE - 10])).toByteArray();
+        send(
+                DATA,
+                stream,
+                Unpooled.buffer()
+                        .writeByte(0)
+                        .writeInt(request.length)
+                        .writeBytes(request)
+                        .writeByte(0));
+        begin("Last");
+        assertTrue(heldAtEnd.get() >= PIECE);
+        Call call = first.get();
+        ((Channel) call.connection())
+                .eventLoop()
+                .submit(() -> {
+                    assertThrows(StatusException.class, () -> call.hold(GrpcServer.MAX_HELD / 2 - PIECE));
+                    call.hold(GrpcServer.MAX_HELD / 2 - 2 * PIECE);
+                })
+                .sync();
     }
 
     @Test
