@@ -114,7 +114,7 @@ record ClusterView(
                     .filter(one -> config.tls().isEmpty() || !wasRemoved(Set.of(one.name())))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "no new server is waiting at " + Ascii.truncate(address.toString(), 100, "...")
+                            "no new server is waiting at " + Ascii.truncate(address, 100, "...")
                                     + "; start it first, with an empty data folder, and the cluster's servers and itself in --cluster"
                                     + (config.tls().isEmpty()
                                             ? ""

@@ -65,8 +65,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** While the helper works, ended calls are forgotten after this many new ones. */
     private static final int SWEEP_INTERVAL = 16;
 
-    /** About how much of the trees of a state each later event replaces. */
+    /** About how much of the trees of a state each later change of a key or a lease replaces. */
     private static final long TREE_BYTES = 256;
+
+    /** The first changes share few of their paths, and so replace this much more. */
+    private static final long PATH_BYTES = 1024;
+
+    private static final int FIRST_CHANGES = 4_000;
 
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
@@ -148,6 +153,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private boolean isComputing;
     private int putAside;
+
+    /** What is left of {@link #FIRST_CHANGES} for the state of the latest answer. */
+    private long firstChanges;
 
     /** The time for answers that are not tiny, since the thread has last read its sockets. */
     private long answeringNanos;
@@ -284,8 +292,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** Compactions may never end, so not every state that is past already is skipped. */
     private void show(State state, boolean isPast) {
         if (!asides.isEmpty() && shown.isPresent()) {
-            outdated(TREE_BYTES
-                    * state.store().eventsSince(shown.get().revision() + 1).size());
+            long changes = changes(shown.get(), state);
+            long first = Math.min(changes, firstChanges);
+            firstChanges -= first;
+            outdated(TREE_BYTES * changes + PATH_BYTES * first);
         }
         shown = Optional.of(state);
         if (isPast && Math.abs(host.nanos() - reachedAt) < SKIP_NANOS) {
@@ -294,6 +304,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             listeners.forEach(listener -> listener.reached(state));
             reachedAt = host.nanos();
         }
+    }
+
+    private static long changes(State before, State after) {
+        long granted = after.leases().stamp() - before.leases().stamp();
+        long revoked =
+                granted + before.leases().byId().size() - after.leases().byId().size();
+        return after.store().eventsSince(before.revision() + 1).size() + Math.abs(granted + revoked);
     }
 
     @Override
@@ -562,6 +579,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             asides.keySet().removeIf(Call::hasEnded);
         }
         asides.put(call, new Aside(answer, outdatedBytes));
+        firstChanges = FIRST_CHANGES;
         computeNext();
     }
 

@@ -64,7 +64,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private final ClientPort port;
     private final SessionClient client;
-    private final Deque<ByteBuf> packets = new ArrayDeque<>();
+    private Deque<ByteBuf> packets = new ArrayDeque<>();
     private final Deque<Unread> unread = new ArrayDeque<>();
     private Channel channel;
     private SharedMemory.Account watchMemory;
@@ -431,7 +431,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext context) {
         ending = true;
         packets.forEach(ByteBuf::release);
-        packets.clear();
+        // An open request keeps this connection, and clearing would keep the array.
+        packets = new ArrayDeque<>();
         port.readAhead.release(this);
         port.inputMemory.release(this);
         forgetUnread();

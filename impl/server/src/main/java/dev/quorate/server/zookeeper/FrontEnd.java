@@ -47,6 +47,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** The memory of the copy of a znode. A write copies all znodes on its path. */
     private static final int LEVEL_BYTES = 256;
 
+    /** The memory of an identity, besides its characters. */
+    private static final long IDENTITY_BYTES = 112;
+
     private static final long LOOK_NANOS = 500_000_000;
 
     /** After a minute, this thread is stuck. It must not keep locks for ever. */
@@ -118,7 +121,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         if (skips(applied)) {
             return;
         }
-        long weight = 1 + (transaction instanceof Transaction.Write write ? bytes(write.operation()) / STATE_BYTES : 0);
+        long weight = 1 + (transaction instanceof Transaction.Write write ? bytes(write) / STATE_BYTES : 0);
         behind.addAndGet(weight);
         thread.afterTurn(() -> {
             behind.addAndGet(-weight);
@@ -140,6 +143,13 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
             state = Optional.of(last.getAndSet(null));
         });
         return true;
+    }
+
+    private static long bytes(Transaction.Write write) {
+        return bytes(write.operation())
+                + write.identities().stream()
+                        .mapToLong(one -> IDENTITY_BYTES + one.id().length())
+                        .sum();
     }
 
     private static long bytes(Operation operation) {

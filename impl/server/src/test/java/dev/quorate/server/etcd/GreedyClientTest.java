@@ -112,6 +112,40 @@ class GreedyClientTest {
         assertEquals(List.of("greedy", "other", "greedy", "greedy"), answered);
     }
 
+    private record SmallCall(long maxAnswerBytes, List<StatusException> failures) implements Call {
+        @Override
+        public void send(MessageLite message) {}
+
+        @Override
+        public void end() {}
+
+        @Override
+        public void fail(StatusException why) {
+            failures.add(why);
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+    }
+
+    @Test
+    void aWaitingAnswerDoesNotKeepOldLeasesForEver() {
+        state = state.keep(1, 1);
+        frontEnd.serving(state);
+        thread.runPendingTasks();
+        frontEnd.aside(new NotingCall("slow", 0, any -> {}), Empty::getDefaultInstance);
+        List<StatusException> failures = new ArrayList<>();
+        frontEnd.aside(new SmallCall(100_000, failures), Empty::getDefaultInstance);
+        for (int lease = 1; lease <= 50; lease++) {
+            apply(new Request.Grant(lease, 60));
+            apply(new Request.Revoke(lease));
+            thread.runPendingTasks();
+        }
+        assertEquals(1, failures.size());
+    }
+
     /** It may hold a whole state, and a connection may have thousands of reads before it. */
     @Test
     void theAnswerToAWriteDoesNotWaitForItsConnection() {
