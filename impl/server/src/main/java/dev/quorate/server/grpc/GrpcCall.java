@@ -124,6 +124,11 @@ final class GrpcCall implements Call {
         }
         requestBytes += counted;
         attempt(() -> hold(counted));
+        if (hasEnded && requestBytes > PIECE_BYTES / 2) {
+            // The library gathers a refused request until the refusal has left. A herd would fill the heap within one
+            // turn.
+            FrameSplitter.endTurn(connection);
+        }
     }
 
     @Override

@@ -197,6 +197,33 @@ class FrameLimitsTest {
     }
 
     @Test
+    void aRefusedRequestIsNotGathered() throws Exception {
+        connect(1 << 30);
+        Channel connection = (Channel) first.get().connection();
+        ByteBuf headers = headers("Refused");
+        ByteBuf burst =
+                Unpooled.buffer().writeBytes(frame(HEADERS, new Http2Flags().endOfHeaders(true), stream, headers));
+        for (int piece = 0; piece < 50; piece++) {
+            burst.writeBytes(frame(
+                    DATA,
+                    new Http2Flags(),
+                    stream,
+                    Unpooled.buffer().writeByte(0).writeInt(1 << 20).writeZero(PIECE - 5)));
+        }
+        long held = connection
+                .eventLoop()
+                .submit(() -> {
+                    connection.pipeline().fireChannelRead(burst);
+                    return held();
+                })
+                .get();
+        assertTrue(held < 3 * PIECE, held + " bytes");
+        begin("Last");
+        heldAtEnd.get();
+        assertTrue(connection.isActive());
+    }
+
+    @Test
     void trailersEndTheConnection() throws Exception {
         connect(0);
         send(HEADERS, stream, Unpooled.EMPTY_BUFFER);
@@ -280,6 +307,12 @@ class FrameLimitsTest {
     }
 
     private void sendHeaders(String method) throws IOException, Http2Exception {
+        ByteBuf headers = headers(method);
+        send(HEADERS, stream, headers);
+    }
+
+    /** Goes on to the next stream. */
+    private ByteBuf headers(String method) throws Http2Exception {
         Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")
                 .scheme("http")
@@ -291,7 +324,7 @@ class FrameLimitsTest {
         ByteBuf encoded = Unpooled.buffer();
         stream += 2;
         encoder.encodeHeaders(stream, headers, encoded);
-        send(HEADERS, stream, encoded);
+        return encoded;
     }
 
     private void send(byte type, int id, ByteBuf payload) throws IOException {
