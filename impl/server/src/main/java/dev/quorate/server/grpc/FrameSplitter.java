@@ -66,8 +66,11 @@ final class FrameSplitter extends ByteToMessageDecoder {
             hadPreface = true;
             boolean isCall = in.getByte(in.readerIndex() + TYPE_OFFSET) == Http2FrameTypes.HEADERS;
             long start = nanos.getAsLong();
-            // Not from the pool, where each frame that stays could keep a whole chunk.
-            context.fireChannelRead(Unpooled.buffer(length).writeBytes(in, length));
+            // Frames that stay would keep chunks of the pool for each size. Full ones, the bulk of long requests, spare
+            // the heap.
+            boolean isFull = length == HEADER_BYTES + MAX_PAYLOAD_BYTES;
+            context.fireChannelRead(
+                    isFull ? in.readBytes(length) : Unpooled.buffer(length).writeBytes(in, length));
             busyNanos += Math.max(nanos.getAsLong() - start, isCall ? turnNanos / CALLS_PER_TURN : 0);
             if (yields) {
                 busyNanos = turnNanos;

@@ -89,7 +89,7 @@ class FrameLimitsTest {
         return buffers.metric().usedDirectMemory()
                 + buffers.metric().usedHeapMemory()
                 + frames.stream()
-                        .filter(frame -> frame.refCnt() > 0)
+                        .filter(frame -> frame.refCnt() > 0 && !frame.alloc().equals(buffers))
                         .mapToLong(ByteBuf::capacity)
                         .sum();
     }
