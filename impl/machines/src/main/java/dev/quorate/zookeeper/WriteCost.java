@@ -26,6 +26,9 @@ public final class WriteCost {
 
     private static final int MAX_LIST_CHARACTERS = 8 << 10;
 
+    /** Addresses are also parsed each time. This has room for a full list of IPv4 ranges. */
+    private static final int MAX_ADDRESS_CHARACTERS = 2_400;
+
     /** The memory of an entry, besides its characters. */
     private static final int PER_ENTRY = 16;
 
@@ -92,7 +95,12 @@ public final class WriteCost {
                 .mapToLong(entry -> entry.identity().scheme().equals("auth") ? client.size() : 1)
                 .sum();
         long characters = Acl.characters(list, client);
-        return entries > MAX_ENTRIES || characters > MAX_LIST_CHARACTERS
+        long ofAddresses = list.stream()
+                .map(Acl::identity)
+                .filter(one -> one.scheme().equals("ip"))
+                .mapToLong(one -> one.id().length())
+                .sum();
+        return entries > MAX_ENTRIES || characters > MAX_LIST_CHARACTERS || ofAddresses > MAX_ADDRESS_CHARACTERS
                 ? REFUSED
                 : PER_ENTRY * entries + characters / 4;
     }
