@@ -5,6 +5,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.ErrorCode;
+import dev.quorate.etcd.Event;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
@@ -65,13 +66,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** While the helper works, ended calls are forgotten after this many new ones. */
     private static final int SWEEP_INTERVAL = 16;
 
-    /** About how much of the trees of a state each later change of a key or a lease replaces. */
+    /** About how much of the trees of a state each later change of a key or a lease replaces, at least. */
     private static final long TREE_BYTES = 256;
 
-    /** The first changes share few of their paths, and so replace this much more. */
-    private static final long PATH_BYTES = 1024;
-
-    private static final int FIRST_CHANGES = 4_000;
+    private static final long NODE_BYTES = 40;
 
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
@@ -154,8 +152,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private boolean isComputing;
     private int putAside;
 
-    /** What is left of {@link #FIRST_CHANGES} for the state of the latest answer. */
-    private long firstChanges;
+    /** How many keys and leases have changed since the last answer was put aside. */
+    private long changesSinceAside;
 
     /** The time for answers that are not tiny, since the thread has last read its sockets. */
     private long answeringNanos;
@@ -292,10 +290,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** Compactions may never end, so not every state that is past already is skipped. */
     private void show(State state, boolean isPast) {
         if (!asides.isEmpty() && shown.isPresent()) {
-            long changes = changes(shown.get(), state);
-            long first = Math.min(changes, firstChanges);
-            firstChanges -= first;
-            outdated(TREE_BYTES * changes + PATH_BYTES * first);
+            outdated(replacedBytes(shown.get(), state));
         }
         shown = Optional.of(state);
         if (isPast && Math.abs(host.nanos() - reachedAt) < SKIP_NANOS) {
@@ -306,11 +301,20 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         }
     }
 
-    private static long changes(State before, State after) {
+    /** Each change copies a path in a tree, or three with a lease. The more changes there are, the more levels they share. */
+    private long replacedBytes(State before, State after) {
         long granted = after.leases().stamp() - before.leases().stamp();
         long revoked =
                 granted + before.leases().byId().size() - after.leases().byId().size();
-        return after.store().eventsSince(before.revision() + 1).size() + Math.abs(granted + revoked);
+        List<Event> events = after.store().eventsSince(before.revision() + 1);
+        long changes = events.size() + Math.abs(granted + revoked);
+        long leased = events.stream()
+                .filter(event -> event.before().lease() != 0 || event.now().lease() != 0)
+                .count();
+        changesSinceAside += changes;
+        long size = (long) after.store().keys().size() + after.leases().byId().size();
+        int levels = Long.SIZE - Long.numberOfLeadingZeros(size / Math.max(1, changesSinceAside));
+        return Math.max(TREE_BYTES * changes, NODE_BYTES * levels * (changes + 2 * leased));
     }
 
     @Override
@@ -579,7 +583,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             asides.keySet().removeIf(Call::hasEnded);
         }
         asides.put(call, new Aside(answer, outdatedBytes));
-        firstChanges = FIRST_CHANGES;
+        changesSinceAside = 0;
         computeNext();
     }
 

@@ -137,8 +137,11 @@ class GreedyClientTest {
         thread.runPendingTasks();
         frontEnd.aside(new NotingCall("slow", 0, any -> {}), Empty::getDefaultInstance);
         List<StatusException> failures = new ArrayList<>();
-        frontEnd.aside(new SmallCall(100_000, failures), Empty::getDefaultInstance);
+        frontEnd.aside(new SmallCall(20_000, failures), Empty::getDefaultInstance);
         for (int lease = 1; lease <= 50; lease++) {
+            if (lease == 30) {
+                assertEquals(List.of(), failures);
+            }
             apply(new Request.Grant(lease, 60));
             apply(new Request.Revoke(lease));
             thread.runPendingTasks();
