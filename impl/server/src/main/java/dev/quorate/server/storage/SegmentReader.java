@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads the records of a segment in order. Its buffer grows to fit the longest record. */
@@ -95,8 +97,7 @@ final class SegmentReader implements Closeable {
      * @return a buffer that is valid until the next call; empty if there is no good record at this position
      */
     Optional<ByteBuffer> next() throws IOException {
-        Optional<RecordHeader> header =
-                fetch(offset, RecordHeader.BYTES) ? RecordHeader.read(buffer, at(offset), checksum) : Optional.empty();
+        Optional<RecordHeader> header = headerAt(offset);
         return header.isPresent() ? record(header.get()) : Optional.empty();
     }
 
@@ -158,17 +159,32 @@ final class SegmentReader implements Closeable {
 
     /** Passes on the intact records behind a damaged one, after a number. Returns the highest that an intact header has. */
     long searchRest(long after, Consumer<ByteBuffer> intact) throws IOException {
-        long last = Math.max(number, after);
+        long known = Math.max(number, after);
+        long last = known;
+        // A misdirected write can put a later record in front of earlier ones.
+        SortedMap<Long, Long> positions = new TreeMap<>();
         for (long at = offset; fetch(at, RecordHeader.BYTES); at++) {
-            Optional<RecordHeader> header = RecordHeader.number(buffer, at(at)) > last
+            Optional<RecordHeader> header = RecordHeader.number(buffer, at(at)) > known
                     ? RecordHeader.read(buffer, at(at), checksum)
                     : Optional.empty();
             if (header.isPresent()) {
-                last = header.get().number();
+                last = Math.max(last, header.get().number());
+                if (contents(header.get(), at + RecordHeader.BYTES).isPresent()) {
+                    positions.putIfAbsent(header.get().number(), at);
+                }
+            }
+        }
+        for (long at : positions.values()) {
+            Optional<RecordHeader> header = headerAt(at);
+            if (header.isPresent()) {
                 contents(header.get(), at + RecordHeader.BYTES).ifPresent(intact);
             }
         }
         return last;
+    }
+
+    private Optional<RecordHeader> headerAt(long place) throws IOException {
+        return fetch(place, RecordHeader.BYTES) ? RecordHeader.read(buffer, at(place), checksum) : Optional.empty();
     }
 
     private Optional<ByteBuffer> contents(RecordHeader header, long start) throws IOException {

@@ -123,6 +123,19 @@ class SalvageProperties {
             }
             keptAfter.asMap().forEach((key, damages) -> assertEquals(1, damages.size(), key + ": " + damages));
 
+            byte[] misdirected = text.substring(end - 200, end).getBytes(ISO_8859_1);
+            for (int at = first; at + misdirected.length < last; at += 3 * STRIDE) {
+                MemoryDisk disk = intact.copy();
+                try (DiskFile file = disk.open(log)) {
+                    file.write(ByteBuffer.wrap(misdirected), at);
+                }
+                State salvaged =
+                        (State) Survivor.read(disk, DATA, line -> {}).backup().state();
+                assertEquals(
+                        Set.of("early/0", "early/1", "early/2"),
+                        salvaged.store().keys().keySet());
+            }
+
             intact.makeUnreadable(log, text.length() - 1);
             assertContains(replicas.at(deposed).state(), intact, "a bad sector behind all records");
         }
