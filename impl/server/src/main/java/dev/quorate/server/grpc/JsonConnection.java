@@ -161,10 +161,10 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             JsonCall<?> call =
                     new JsonCall<>(context, methods.find(path).orElseThrow(), new JsonMessages(method.get()), request);
             current = Optional.of(call);
-            String body = request.content().toString(StandardCharsets.UTF_8);
+            Runnable begin = call.prepare(request.content());
             // Suppose that it were answered at once. Thousands of pipelined requests would then pass, and hold the
             // thread.
-            context.executor().execute(() -> call.attempt(() -> call.begin(body)));
+            context.executor().execute(() -> call.attempt(begin));
         }
     }
 
@@ -262,11 +262,21 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             keepAlive = HttpUtil.isKeepAlive(request);
         }
 
-        void begin(String body) {
+        /** Counts the body before it is copied, because the thread reads all sockets before it begins any call. */
+        Runnable prepare(ByteBuf content) {
+            try {
+                hold(content.readableBytes());
+            } catch (StatusException full) {
+                return () -> fail(full);
+            }
+            String body = content.toString(StandardCharsets.UTF_8);
+            return () -> begin(body);
+        }
+
+        private void begin(String body) {
             if (hasEnded) {
                 return;
             }
-            hold(body.length());
             List<Q> requests = messages.requests(body, method.parser());
             Receiver<Q> begun = method.begin().apply(this);
             receiver = Optional.of(begun);
