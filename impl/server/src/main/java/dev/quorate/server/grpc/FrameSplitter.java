@@ -3,12 +3,10 @@ package dev.quorate.server.grpc;
 import dev.quorate.server.peers.NettyChannels;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -38,17 +36,10 @@ final class FrameSplitter extends ByteToMessageDecoder {
     private final LongSupplier nanos;
     private boolean hadPreface;
     private long busyNanos;
-    private boolean yields;
 
     FrameSplitter(long turnNanos, LongSupplier nanos) {
         this.turnNanos = turnNanos;
         this.nanos = nanos;
-    }
-
-    /** After the present frame, the connection reads nothing until the library's queued work is done. */
-    static void endTurn(Channel connection) {
-        Optional.ofNullable(connection.pipeline().get(FrameSplitter.class))
-                .ifPresent(splitter -> splitter.yields = true);
     }
 
     @Override
@@ -66,16 +57,10 @@ final class FrameSplitter extends ByteToMessageDecoder {
             hadPreface = true;
             boolean isCall = in.getByte(in.readerIndex() + TYPE_OFFSET) == Http2FrameTypes.HEADERS;
             long start = nanos.getAsLong();
-            // Frames that stay would keep chunks of the pool for each size. Full ones, the bulk of long requests, spare
-            // the heap.
-            boolean isFull = length == HEADER_BYTES + MAX_PAYLOAD_BYTES;
-            context.fireChannelRead(
-                    isFull ? in.readBytes(length) : Unpooled.buffer(length).writeBytes(in, length));
+            // In the pool, each frame that stays could keep a whole chunk. Long requests would crowd the heap.
+            ByteBuf frame = length > MAX_PAYLOAD_BYTES ? Unpooled.directBuffer(length) : Unpooled.buffer(length);
+            context.fireChannelRead(frame.writeBytes(in, length));
             busyNanos += Math.max(nanos.getAsLong() - start, isCall ? turnNanos / CALLS_PER_TURN : 0);
-            if (yields) {
-                busyNanos = turnNanos;
-                context.channel().config().setAutoRead(false);
-            }
             if (isPaused()) {
                 // Unlike an ordinary task, this one runs only after the thread has read its sockets.
                 var unused = context.executor().schedule(() -> resume(context), 0, TimeUnit.NANOSECONDS);
@@ -90,13 +75,12 @@ final class FrameSplitter extends ByteToMessageDecoder {
     private void resume(ChannelHandlerContext context) {
         if (context.channel().isActive()) {
             busyNanos = 0;
-            yields = false;
             try {
                 channelRead(context, Unpooled.EMPTY_BUFFER);
             } catch (Exception e) {
                 context.fireExceptionCaught(e);
             }
-            context.channel().config().setAutoRead(!yields && actualReadableBytes() <= READ_AHEAD_BYTES);
+            context.channel().config().setAutoRead(actualReadableBytes() <= READ_AHEAD_BYTES);
             channelReadComplete(context);
         }
     }

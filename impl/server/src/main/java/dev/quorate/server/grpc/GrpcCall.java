@@ -29,7 +29,7 @@ final class GrpcCall implements Call {
     /** That has room for this many headers. */
     private static final int USUAL_HEADERS = 8;
 
-    /** A call may always hold this much for requests, and for answers. So an open stream can keep a lease alive. */
+    /** A call may always hold this much for requests, and for answers. So an open stream can keep a few leases alive. */
     private static final int FEW_BYTES = 2 << 10;
 
     /** Each further piece of a request counts as a whole frame, because even a short one needs a buffer. */
@@ -37,7 +37,7 @@ final class GrpcCall implements Call {
 
     private static final int RETRY_MILLIS = 50;
 
-    /** How much of a request may still arrive after the end of its call. */
+    /** How much of a request may stay after the end of its call. */
     private static final int LATE_BYTES = 1 << 10;
 
     /** The memory of a header, besides its characters. */
@@ -116,18 +116,13 @@ final class GrpcCall implements Call {
     /** A part of a request has arrived. */
     void arrived(long bytes) {
         long counted = requestBytes == 0 ? bytes : Math.max(bytes, PIECE_BYTES);
-        // The end of a call may wait behind unread answers, while the library goes on gathering a request.
-        if (hasEnded && queued > 0 && counted > LATE_BYTES - requestBytes) {
+        requestBytes += counted;
+        attempt(() -> hold(counted));
+        // The library goes on gathering a request until the end of its call has left, after this turn at best.
+        if (hasEnded && requestBytes > LATE_BYTES) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the request is too large")
                     .asRuntimeException();
-        }
-        requestBytes += counted;
-        attempt(() -> hold(counted));
-        if (hasEnded && requestBytes > PIECE_BYTES / 2) {
-            // The library gathers a refused request until the refusal has left. A herd would fill the heap within one
-            // turn.
-            FrameSplitter.endTurn(connection);
         }
     }
 
@@ -190,6 +185,18 @@ final class GrpcCall implements Call {
                     receiver.received(request);
                 });
             });
+            if (hasEnded && !isComplete && queued > 0) {
+                countLateFrame();
+            }
+        }
+
+        /** The end of the call waits behind unread answers, so refusing it has freed nothing. */
+        private void countLateFrame() {
+            int latest = FrameLimits.latestDataBytes(connection);
+            if (latest > Math.max(frameBytes, LATE_BYTES) && !memory.add((long) latest - frameBytes)) {
+                server.abort(connection, "it does not read the ends of its calls");
+            }
+            frameBytes = Math.max(frameBytes, latest);
         }
 
         private void inTurn(Runnable step) {

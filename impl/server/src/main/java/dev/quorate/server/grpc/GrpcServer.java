@@ -118,7 +118,7 @@ public final class GrpcServer implements AutoCloseable {
         }
     }
 
-    private void abort(Channel connection, String why) {
+    void abort(Channel connection, String why) {
         log.warn("unsent", "closed the connection of " + connection.remoteAddress() + ": " + why);
         NettyChannels.abort(connection);
     }

@@ -89,7 +89,7 @@ class FrameLimitsTest {
         return buffers.metric().usedDirectMemory()
                 + buffers.metric().usedHeapMemory()
                 + frames.stream()
-                        .filter(frame -> frame.refCnt() > 0 && !frame.alloc().equals(buffers))
+                        .filter(frame -> frame.refCnt() > 0)
                         .mapToLong(ByteBuf::capacity)
                         .sum();
     }
@@ -221,6 +221,21 @@ class FrameLimitsTest {
         begin("Last");
         heldAtEnd.get();
         assertTrue(connection.isActive());
+    }
+
+    @Test
+    void aFrameThatCanBeNeitherCountedNorFreedEndsTheConnection() throws Exception {
+        connect(0);
+        Call call = first.get();
+        ((Channel) call.connection())
+                .eventLoop()
+                .submit(() -> {
+                    call.send(EMPTY);
+                    call.hold(GrpcServer.MAX_HELD / 2 - PIECE / 2);
+                })
+                .sync();
+        send(DATA, stream, Unpooled.buffer().writeZero(PIECE));
+        assertEquals(0, heldAtEnd.get());
     }
 
     @Test

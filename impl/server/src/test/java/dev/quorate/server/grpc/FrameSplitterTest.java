@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -28,7 +28,7 @@ class FrameSplitterTest {
     }
 
     private static ByteBuf frames(int... payloads) {
-        ByteBuf bytes = Unpooled.buffer().writeZero(24);
+        ByteBuf bytes = PooledByteBufAllocator.DEFAULT.buffer().writeZero(24);
         for (int payload : payloads) {
             bytes.writeMedium(payload).writeZero(6 + payload);
         }
@@ -66,6 +66,8 @@ class FrameSplitterTest {
         assertEquals(List.of(24, 10, 9, 16_393, 11), lengths());
         assertTrue(channel.config().isAutoRead());
         assertEquals(0, input.refCnt());
+        channel.inboundMessages()
+                .forEach(frame -> assertFalse(((ByteBuf) frame).alloc().isDirectBufferPooled()));
         assertEquals(List.of("flush", "flush", "complete"), heard);
     }
 
