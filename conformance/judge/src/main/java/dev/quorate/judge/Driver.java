@@ -1,11 +1,16 @@
 package dev.quorate.judge;
 
+import dev.quorate.judge.Ending.Fault;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Delivery;
 import dev.quorate.judge.adapter.Traits.Feature;
+import dev.quorate.judge.rules.CommonRule;
+import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Causes random events in one run. Each run draws which kinds of requests it has, and how often: a fault that is rare
@@ -57,7 +62,7 @@ final class Driver {
     }
 
     /** Plays a whole run. Equal seeds give equal runs. */
-    static JudgedRun play(Subject subject, long seed, boolean demandsProgress) {
+    static JudgedRun play(Subject subject, long seed, Set<Rule> ignored) {
         SplittableRandom random = new SplittableRandom(seed);
         Traits traits = subject.traits();
         // Most bugs need at most five nodes, and smaller clusters take fewer steps.
@@ -79,12 +84,33 @@ final class Driver {
                     episodes.next();
                 }
             }
-            if (demandsProgress && run.referee().isMonitoring()) {
-                Recovery.demand(run);
+            if (!ignored.contains(CommonRule.PROGRESS) && run.referee().isMonitoring()) {
+                Recovery.demand(run, driver.ending(ignored));
             } else {
                 Recovery.allow(run);
             }
         });
+    }
+
+    /** Waiting for a stable leader takes many steps, so most runs end plainly. */
+    private Ending ending(Set<Rule> ignored) {
+        boolean isIdle = chance(0.15) && !ignored.contains(CommonRule.IDLE);
+        int minority = chance(0.25) && !ignored.contains(CommonRule.AVAILABILITY) ? minority() : 0;
+        List<Fault> faults = Stream.of(Fault.values())
+                .filter(fault -> fault.isPossible(run.traits()))
+                .toList();
+        return new Ending(isIdle, minority == 0 || chance(0.33) ? Fault.DOWN : oneOf(faults), minority);
+    }
+
+    /** Mostly as many nodes as a quorum can spare, and often the leader. */
+    private int minority() {
+        int chosen = 0;
+        int node = chance(0.4) ? run.referee().leader() : anyNode();
+        for (int tries = chance(0.2) ? 1 : 4 * run.setup().nodes(); tries > 0; tries--) {
+            chosen |= Recovery.isMinority(run, chosen | NodeSet.of(node)) ? NodeSet.of(node) : 0;
+            node = anyNode();
+        }
+        return chosen;
     }
 
     // Random values.

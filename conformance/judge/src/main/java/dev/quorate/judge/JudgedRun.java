@@ -97,6 +97,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     private int lettersMade;
     private int lastNumber;
     private int healedAt = -1;
+    private Ending ending = Ending.PLAIN;
 
     JudgedRun(Subject subject, Setup setup) {
         this.subject = subject;
@@ -202,9 +203,14 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         }
     }
 
-    /** From now on, the faults have ended. */
-    void heals() {
+    /** From now on, the random faults have ended. */
+    void heals(Ending how) {
         healedAt = events.size();
+        ending = how;
+    }
+
+    Ending ending() {
+        return ending;
     }
 
     /** The number of events before the faults ended; negative if they have not. */

@@ -1,6 +1,7 @@
 package dev.quorate.judge;
 
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a search has found. Its text is the report for a person.
@@ -24,8 +26,17 @@ public record Judgement(
         List<Crash> crashes,
         List<String> untested,
         List<String> ignored,
+        Scope scope,
         Map<String, Long> counts,
         double seconds) {
+    /**
+     * How far a verdict reaches.
+     *
+     * @param sizes the numbers of voters with which runs have begun
+     * @param leftOut the features and the kinds of runs that the search has not had
+     */
+    public record Scope(long seed, Traits.Delivery delivery, List<Integer> sizes, List<String> leftOut) {}
+
     /**
      * One way to break a rule. Several causes may come from one bug.
      *
@@ -74,8 +85,19 @@ public record Judgement(
                 counts.entrySet().stream()
                         .map(count -> format("%,d %s", count.getValue(), count.getKey()))
                         .collect(Collectors.joining(", "))));
-        lines.add(format("judge raft: %s, %.1f s, %,.0f steps/s", verdict(), seconds, counts.get("steps") / seconds));
+        lines.add(format(
+                "judge raft: %s, %.1f s, %,.0f steps/s; %s",
+                verdict(), seconds, counts.get("steps") / seconds, reach()));
         return String.join(System.lineSeparator(), lines);
+    }
+
+    private String reach() {
+        String missing =
+                Stream.concat(scope.leftOut().stream(), ignored.stream()).collect(Collectors.joining(", "));
+        return format(
+                        "seed %d, %s, %s voters",
+                        scope.seed(), scope.delivery().name().toLowerCase(Locale.ROOT), scope.sizes())
+                + (missing.isEmpty() ? "" : "; not tested: " + missing);
     }
 
     private String verdict() {

@@ -106,7 +106,12 @@ final class Picture {
             Verb verb = taken.at().verb();
             if (taken.event() > healedAt && withoutFaults == 0) {
                 inTransit.clear();
-                add(healedAt, labelled("Heal", "The faults end: from now on, every message arrives"));
+                add(
+                        healedAt,
+                        labelled(
+                                "Heal",
+                                "The random faults end; the run goes on "
+                                        + run.ending().condition()));
                 withoutFaults++;
             }
             if (taken.seen().facts().isEmpty() && (verb == Verb.TICK || verb == Verb.START)) {

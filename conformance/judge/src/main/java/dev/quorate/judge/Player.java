@@ -32,7 +32,7 @@ final class Player {
         for (Line line : lines) {
             int before = run.letters().size();
             if (line.verb() == Verb.HEAL) {
-                Recovery.demand(run);
+                Recovery.demand(run, Ending.of(line));
             } else if (line.verb() != Verb.DELIVER) {
                 run.execute(line.verb(), line.node(), line.argument());
             } else {

@@ -1,19 +1,28 @@
 package dev.quorate.judge;
 
+import dev.quorate.judge.Ending.Fault;
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Traits.Delivery;
 import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
 import dev.quorate.judge.rules.Config;
+import dev.quorate.judge.rules.Rule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** The end of a run: no more faults, all nodes tick in turn, and all messages arrive in order. */
+/**
+ * A phase at the end of a run: the nodes tick in turn, and messages arrive in order, until the cluster has done what a rule
+ * of progress demands.
+ */
 final class Recovery {
     /** Time for 40 of the longest election timeouts that an adapter should have. */
     static final int TICKS = 400;
+
+    /** A leader stays if no election begins for this long. */
+    private static final int STABLE_TICKS = 30;
 
     /** The messages in this many last ticks of a stall tell one kind of stall from another. */
     private static final int LAST_TICKS = 12;
@@ -24,8 +33,14 @@ final class Recovery {
     /** With more messages in transit, they multiply faster than they arrive, and waiting only fills the memory. */
     private static final int STORM = 3_000;
 
+    private record Stall(Breach breach, String lastMessages) {}
+
     private final JudgedRun run;
     private final Referee referee;
+    private final Rule rule;
+
+    /** The fault that lasts during this phase. */
+    private final Ending lasting;
 
     /** Commands and reads with higher numbers are new. */
     private final int old;
@@ -34,60 +49,92 @@ final class Recovery {
     private int running;
     private int firstOfLastLetters;
 
-    private Recovery(JudgedRun run, int rounds) {
+    /** The highest term of a healthy voter, and for how many ticks it has been so. */
+    private long term;
+
+    private int termTicks;
+
+    private Recovery(JudgedRun run, Rule rule, Ending lasting, int rounds) {
         this.run = run;
+        this.rule = rule;
+        this.lasting = lasting;
         this.rounds = rounds;
         referee = run.referee();
         old = run.lastNumber();
-        running = NodeSet.all(run.setup().nodes());
+        running = NodeSet.all(run.setup().nodes()) & ~(lasting.fault() == Fault.DOWN ? lasting.minority() : 0);
     }
 
-    /** Ends the faults, and notes a breach if the cluster does not recover. */
-    static void demand(JudgedRun run) {
-        Recovery recovery = new Recovery(run, run.subject().recoveryTicks());
-        recovery.play()
-                .filter(stall -> run.referee().isMonitoring())
-                .ifPresent(stall -> run.referee().note(stall, recovery.lastMessages()));
+    /**
+     * Ends the random faults, and notes a breach if the cluster does not recover. First it must serve clients without the
+     * minority. Then that returns, perhaps while the clients pause. At last, all must serve clients.
+     */
+    static void demand(JudgedRun run, Ending ending) {
+        run.heals(ending);
+        int ticks = run.subject().recoveryTicks();
+        Optional<Stall> stall = Optional.empty();
+        if (ending.minority() != 0) {
+            stall = new Recovery(run, CommonRule.AVAILABILITY, ending, ticks).play();
+        }
+        if (ending.isIdle() && stall.isEmpty()) {
+            stall = new Recovery(run, CommonRule.IDLE, Ending.PLAIN, ticks).play();
+        }
+        // If this fails, too, then neither the minority nor the pause was the reason.
+        Optional<Stall> last = new Recovery(run, CommonRule.PROGRESS, Ending.PLAIN, ticks).play();
+        (last.isPresent() ? last : stall)
+                .filter(found -> run.referee().isMonitoring())
+                .ifPresent(found -> run.referee().note(found.breach(), found.lastMessages()));
     }
 
     /** Ends the faults for a short while, so that differences between the nodes show. */
     static void allow(JudgedRun run) {
-        new Recovery(run, TICKS / 16).play();
+        run.heals(Ending.PLAIN);
+        new Recovery(run, CommonRule.PROGRESS, Ending.PLAIN, TICKS / 16).play();
     }
 
-    private Optional<Breach> play() {
-        run.heals();
+    /** Whether the other nodes are a quorum, whichever configuration each of them believes in. */
+    static boolean isMinority(JudgedRun run, int nodes) {
+        return run.referee().monitor().configs().stream()
+                .allMatch(config -> config.isQuorum(node -> !NodeSet.has(nodes, node)));
+    }
+
+    private Optional<Stall> play() {
         if (run.delivery() == Delivery.VIEWS) {
-            run.execute(Verb.PARTITION, Event.ALL, 0);
+            run.execute(Verb.PARTITION, Event.ALL, lasting.minority());
         } else {
             run.lose(letter -> true);
         }
         // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
         boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
-        for (int round = 0; round < rounds && stall().isPresent(); round++) {
-            if (run.inTransit().size() > STORM) {
-                return Optional.of(CommonRule.PROGRESS.broken(
-                        "without faults, messages multiply until more than %d are in transit", STORM));
-            }
+        for (int round = 0; round < rounds && missing().isPresent(); round++) {
             if (round == rounds / 2) {
                 stopRemovedNodes();
             }
-            if (running != NodeSet.all(run.setup().nodes()) && run.delivery() != Delivery.VIEWS) {
-                run.lose(letter -> !NodeSet.has(running, letter.sender) || !NodeSet.has(running, letter.receiver));
+            if (run.delivery() != Delivery.VIEWS) {
+                run.lose(letter -> !arrives(letter));
+            }
+            if (run.inTransit().stream().filter(this::arrives).count() > STORM) {
+                Breach storm =
+                        rule.broken("%s, messages multiply until more than %d are in transit", condition(), STORM);
+                return Optional.of(new Stall(storm, lastMessages()));
             }
             if (round == 0 || round == rounds - LAST_TICKS) {
                 firstOfLastLetters = run.letters().size();
             }
             for (int node : together ? List.of(Event.ALL) : NodeSet.list(running)) {
                 run.execute(Verb.TICK, node, 0);
-                deliverAmong(run, running);
+                deliver(run, this::arrives);
             }
             // A leader may stay silent until it gets a command, so the others are asked now and then.
             for (int node : round % 8 == 7 ? NodeSet.list(running) : List.of(referee.leader())) {
                 ask(node, round);
             }
+            watchTerm();
         }
-        return stall();
+        return missing().map(breach -> new Stall(breach, lastMessages()));
+    }
+
+    private boolean arrives(Letter letter) {
+        return isAmong(letter, running) && lasting.carries(letter);
     }
 
     private String lastMessages() {
@@ -105,27 +152,33 @@ final class Recovery {
     /** Removed nodes may disturb the others for ever, so an operator shuts them down (thesis, section 4.2.3). */
     private void stopRemovedNodes() {
         List<Config> all = referee.monitor().configs();
-        running = NodeSet.of(referee.monitor().config().members())
+        running &= NodeSet.of(referee.monitor().config().members())
                 | NodeSet.of(all.get(all.size() - 1).members());
     }
 
     private void ask(int node, int round) {
-        if (round % 2 == 1 && NodeSet.has(running, node)) {
+        if (rule != CommonRule.IDLE && round % 2 == 1 && NodeSet.has(running, node)) {
             // Commands go on, because a leader may need one of its own term before it answers reads.
             run.request(Verb.PROPOSE, node);
             if (newCommand().isPresent() && lacksRead()) {
                 run.request(Verb.READ, node);
             }
-            deliverAmong(run, running);
+            deliver(run, this::arrives);
         }
     }
 
     /** Delivers the messages between some nodes, oldest first, and those that follow from them. */
     static void deliverAmong(JudgedRun run, int nodes) {
+        deliver(run, letter -> isAmong(letter, nodes));
+    }
+
+    private static boolean isAmong(Letter letter, int nodes) {
+        return NodeSet.has(nodes, letter.receiver) && NodeSet.has(nodes, letter.sender);
+    }
+
+    private static void deliver(JudgedRun run, Predicate<Letter> arrives) {
         for (int count = 0; count < MAX_DELIVERIES; count++) {
-            Optional<Letter> next = run.inTransit().stream()
-                    .filter(letter -> NodeSet.has(nodes, letter.receiver) && NodeSet.has(nodes, letter.sender))
-                    .findFirst();
+            Optional<Letter> next = run.inTransit().stream().filter(arrives).findFirst();
             if (next.isEmpty()) {
                 return;
             }
@@ -133,7 +186,73 @@ final class Recovery {
         }
     }
 
-    /** The index of the first command that was proposed after the faults, and is applied. */
+    private List<Integer> healthyVoters() {
+        return NodeSet.list(NodeSet.of(referee.monitor().config().voters()) & ~lasting.minority());
+    }
+
+    private void watchTerm() {
+        long highest = healthyVoters().stream()
+                .mapToLong(node -> referee.monitor().storedAt(node).term())
+                .reduce(referee.latestTerm(), Math::max);
+        termTicks = highest == term ? termTicks + 1 : 0;
+        term = highest;
+    }
+
+    // What is demanded.
+
+    private Optional<Breach> missing() {
+        if (!isMinority(run, lasting.minority())) {
+            // A change of the members has made these nodes necessary.
+            return Optional.empty();
+        } else if (rule == CommonRule.IDLE) {
+            return elections().or(() -> behind(owedByLeader()));
+        }
+        Optional<Long> index = newCommand();
+        if (index.isEmpty()) {
+            return broken("no node has applied a new command", "");
+        }
+        // A distant leader may keep a quorum, and then cannot reach all healthy nodes.
+        return behind(lasting.fault() == Fault.DISTANT ? 0 : index.get())
+                .or(() -> lacksRead() ? broken("no read was answered", "") : Optional.empty())
+                .or(() -> rule == CommonRule.AVAILABILITY ? elections() : Optional.empty());
+    }
+
+    private Optional<Breach> elections() {
+        return termTicks < STABLE_TICKS ? broken("new elections still begin", "") : Optional.empty();
+    }
+
+    private Optional<Breach> behind(long index) {
+        List<Integer> late = healthyVoters().stream()
+                .filter(node -> referee.position(node) < index)
+                .toList();
+        return late.isEmpty() ? Optional.empty() : broken("%s have not caught up", Entry.names(late));
+    }
+
+    private Optional<Breach> broken(String pattern, String value) {
+        return Optional.of(rule.broken("after %d ticks %s, " + pattern, rounds, condition(), value));
+    }
+
+    private String condition() {
+        return lasting.condition() + (rule == CommonRule.IDLE ? " or clients" : "");
+    }
+
+    /**
+     * The index of the last command that all voters must apply without a new one. A leader without an entry of its own term
+     * cannot commit older ones (§5.4.2), so it owes only what it has applied.
+     */
+    private long owedByLeader() {
+        if (referee.latestTerm() != term || !healthyVoters().contains(referee.leader())) {
+            return 0;
+        }
+        List<Entry> log = referee.monitor().storedAt(referee.leader()).log();
+        int index = !log.isEmpty() && log.get(log.size() - 1).term() == term ? log.size() : 0;
+        while (index > 0 && log.get(index - 1).command().isEmpty()) {
+            index--;
+        }
+        return Math.max(index, referee.position(referee.leader()));
+    }
+
+    /** The index of the first command that was proposed in this phase, and is applied. */
     private Optional<Long> newCommand() {
         return referee.applied().entrySet().stream()
                 .filter(applied -> Integer.parseInt(applied.getValue().substring(1)) > old)
@@ -143,24 +262,5 @@ final class Recovery {
 
     private boolean lacksRead() {
         return run.traits().has(Feature.READS) && referee.lastAnswered() <= old;
-    }
-
-    /** What is still missing. */
-    private Optional<Breach> stall() {
-        Optional<Long> index = newCommand();
-        if (index.isEmpty()) {
-            return Optional.of(CommonRule.PROGRESS.broken(
-                    "after %d ticks without faults, no node has applied a new command", rounds));
-        }
-        List<Integer> behind = referee.monitor().config().voters().stream()
-                .filter(node -> referee.position(node) < index.get())
-                .toList();
-        if (!behind.isEmpty()) {
-            return Optional.of(CommonRule.PROGRESS.broken(
-                    "after %d ticks without faults, %s have not caught up", rounds, Entry.names(behind)));
-        }
-        return lacksRead()
-                ? Optional.of(CommonRule.PROGRESS.broken("after %d ticks without faults, no read was answered", rounds))
-                : Optional.empty();
     }
 }

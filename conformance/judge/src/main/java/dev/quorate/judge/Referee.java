@@ -271,6 +271,11 @@ final class Referee {
         return leaders.getOrDefault(latestTerm, 1);
     }
 
+    /** The term of that leader. */
+    long latestTerm() {
+        return latestTerm;
+    }
+
     /** The number of terms that have had a leader. */
     int leaders() {
         return leaders.size();
@@ -301,7 +306,7 @@ final class Referee {
             case LEASES -> leaseAnswers;
             case SNAPSHOTS -> restores;
             case MEMBERSHIP -> monitor.configs().size() - 1;
-            case RESTARTS, TRANSFERS -> 0;
+            case RESTARTS, TRANSFERS, SICK_MINORITY -> 0;
         };
     }
 }

@@ -62,7 +62,7 @@ record Scenario(Setup setup, List<Line> lines) {
             lines.add(new Line(lines.size() + 1, event.verb(), event.node(), event.argument(), message));
         }
         if (heals) {
-            lines.add(new Line(Verb.HEAL, Event.ALL, 0));
+            lines.add(run.ending().line());
         }
         return new Scenario(run.setup(), lines);
     }
@@ -91,9 +91,11 @@ record Scenario(Setup setup, List<Line> lines) {
 
     /** Whether an adapter with these traits can play a line. */
     static boolean isPossible(Line line, Traits traits) {
-        return line.verb == Verb.PARTITION
-                ? traits.delivery() == Delivery.VIEWS
-                : line.verb.feature().map(traits::has).orElse(true);
+        return switch (line.verb) {
+            case PARTITION -> traits.delivery() == Delivery.VIEWS;
+            case HEAL -> Ending.of(line).fault().isPossible(traits);
+            default -> line.verb.feature().map(traits::has).orElse(true);
+        };
     }
 
     /** Plays the scenario on new nodes. */

@@ -8,10 +8,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes and reads scenarios. As in those of {@code quorate show}, {@code #} begins a comment, and lines that begin
@@ -28,6 +30,7 @@ final class ScenarioText {
     private static final Pattern HEADER =
             Pattern.compile("judge (\\S+) with (\\d) nodes, (\\d) voters, seed (-?\\d{1,18})");
     private static final Pattern DELIVERY = Pattern.compile("deliver (?:no\\. ([1-9]\\d{0,5}) )?(\\S+)->(\\S+) (.+)");
+    private static final Pattern HEAL = Pattern.compile("heal(?: with (.+) (down|deaf|mute|distant))?( then idle)?");
     private static final Set<Verb> VERBS = EnumSet.complementOf(EnumSet.of(Verb.START, Verb.VIEW));
     private static final int MAX_TICKS = 10_000;
 
@@ -86,7 +89,7 @@ final class ScenarioText {
         Verb verb = line.verb();
         return verb.word()
                 + switch (verb) {
-                    case HEAL -> "";
+                    case HEAL -> words(Ending.of(line));
                     case PARTITION -> names(line.argument() & NodeSet.all(setup.nodes()));
                     case DELIVER ->
                         (line.message().ordinal() > 1 ? " no. " + line.message().ordinal() : "") + " n"
@@ -98,6 +101,14 @@ final class ScenarioText {
                                         ? ""
                                         : " " + verb.argument.prefix + line.argument());
                 };
+    }
+
+    private static String words(Ending ending) {
+        return (ending.minority() == 0
+                        ? ""
+                        : " with" + names(ending.minority()) + " "
+                                + ending.fault().word())
+                + (ending.isIdle() ? " then idle" : "");
     }
 
     private static String names(int nodes) {
@@ -177,25 +188,37 @@ final class ScenarioText {
         } else if (verb == Verb.DELIVER) {
             throw new BadInputException("expected a link and a message, such as \"deliver n1->n2 Vote term 1\"");
         } else if (verb == Verb.PARTITION) {
-            return List.of(new Line(
-                    verb,
-                    Event.ALL,
-                    NodeSet.of(words.stream()
-                            .skip(1)
-                            .map(word -> node(word, setup))
-                            .toList())));
-        } else if (verb == Verb.HEAL && words.size() == 1) {
-            return List.of(new Line(verb, Event.ALL, 0));
+            return List.of(new Line(verb, Event.ALL, nodes(words.stream().skip(1), setup)));
+        } else if (verb == Verb.HEAL) {
+            return List.of(ending(line, setup).line());
         } else if (verb == Verb.TICK && (words.size() == 2 || words.size() == 3)) {
             int node = words.get(1).equals("*") ? Event.ALL : node(words.get(1), setup);
             return Collections.nCopies(
                     words.size() == 2 ? 1 : number(words.get(2), "", MAX_TICKS), new Line(verb, node, 0));
-        } else if (verb == Verb.HEAL || words.size() != arguments + 1) {
+        } else if (words.size() != arguments + 1) {
             throw new BadInputException("expected a line such as \"%s\"".formatted(write(new Line(verb, 1, 2), setup)));
         }
         int most = verb.argument == Verb.Argument.NODE ? setup.nodes() : 999_999;
         int argument = arguments == 1 ? 0 : number(words.get(2), verb.argument.prefix, most);
         return List.of(new Line(verb, node(words.get(1), setup), argument));
+    }
+
+    private static Ending ending(String line, Setup setup) {
+        Matcher words = HEAL.matcher(line);
+        if (!words.matches()) {
+            throw new BadInputException("expected a line such as \"heal\", or \"heal with n1 n2 down then idle\"");
+        }
+        boolean isIdle = words.group(3) != null;
+        return words.group(1) == null
+                ? new Ending(isIdle, Ending.Fault.DOWN, 0)
+                : new Ending(
+                        isIdle,
+                        Ending.Fault.valueOf(words.group(2).toUpperCase(Locale.ROOT)),
+                        nodes(Stream.of(words.group(1).split(" ", -1)), setup));
+    }
+
+    private static int nodes(Stream<String> words, Setup setup) {
+        return NodeSet.of(words.map(word -> node(word, setup)).toList());
     }
 
     private static int node(String word, Setup setup) {

@@ -2,8 +2,8 @@ package dev.quorate.judge;
 
 import dev.quorate.checker.model.Progress;
 import dev.quorate.judge.Referee.Noted;
+import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Feature;
-import dev.quorate.judge.rules.CommonRule;
 import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,8 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Plays random runs, and groups their failures by cause. It goes on after a failure, to find the rare causes too. */
 final class Search {
@@ -28,6 +31,10 @@ final class Search {
     private static final int HOPELESS_RUNS = 30;
 
     private static final String UNJUDGED = "runs judged only until an ignored rule was broken";
+
+    private static final String DOWN = "runs with a minority down";
+    private static final String SICK = "runs with a sick minority";
+    private static final String IDLE = "idle runs";
 
     /** What shows that a feature has worked. */
     private static final Map<Feature, String> EVIDENCE = new EnumMap<>(Map.of(
@@ -81,6 +88,7 @@ final class Search {
     private final Map<String, Group> breaches = new LinkedHashMap<>();
     private final Map<String, Group> crashes = new LinkedHashMap<>();
     private final Map<String, Integer> names = new HashMap<>();
+    private final Set<Integer> sizes = new TreeSet<>();
     private boolean isExamining;
 
     Search(Judge settings, Subject subject) {
@@ -93,7 +101,7 @@ final class Search {
         SplittableRandom seeds = new SplittableRandom(settings.seed);
         Progress progress = new Progress(settings.progress);
         do {
-            take(Driver.play(subject, seeds.nextLong(), !settings.ignored.contains(CommonRule.PROGRESS)));
+            take(Driver.play(subject, seeds.nextLong(), settings.ignored));
             progress.report(
                     () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
         } while (!isOver());
@@ -115,7 +123,19 @@ final class Search {
                 settings.ignored.stream().map(Rule::title).sorted().toList();
         List<Judgement.Cause> causes =
                 breaches.values().stream().map(this::examine).toList();
-        return new Judgement(causes, crashes(), untested, ignored, counts, seconds);
+        return new Judgement(causes, crashes(), untested, ignored, scope(), counts, seconds);
+    }
+
+    private Judgement.Scope scope() {
+        Traits traits = subject.traits();
+        List<String> leftOut = new ArrayList<>();
+        for (Feature feature : Feature.values()) {
+            if (!traits.has(feature) || (feature == Feature.SICK_MINORITY && !counts.containsKey(SICK))) {
+                leftOut.add(feature.name().toLowerCase(Locale.ROOT));
+            }
+        }
+        Stream.of(DOWN, IDLE).filter(runs -> !counts.containsKey(runs)).forEach(leftOut::add);
+        return new Judgement.Scope(settings.seed, traits.delivery(), List.copyOf(sizes), leftOut);
     }
 
     /** Says what the search had found before the adapter failed, and how to get the report on that. */
@@ -175,6 +195,13 @@ final class Search {
                 counts.merge(evidence, (long) referee.uses(feature), Long::sum);
             }
         });
+        sizes.add(run.setup().voters());
+        if (run.ending().minority() != 0) {
+            counts.merge(run.ending().fault() == Ending.Fault.DOWN ? DOWN : SICK, 1L, Long::sum);
+        }
+        if (run.ending().isIdle()) {
+            counts.merge(IDLE, 1L, Long::sum);
+        }
     }
 
     /** Plays a run again. A failure that does not repeat says nothing about the rules. */

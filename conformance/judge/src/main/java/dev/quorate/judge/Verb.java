@@ -24,7 +24,7 @@ enum Verb {
     /** Splits the cluster in two. Only a network with views needs this; others just do not deliver. */
     PARTITION(Argument.NONE, null),
 
-    /** The faults end, and the cluster must recover. */
+    /** The random faults end, and the cluster must recover; see {@link Ending}. */
     HEAL(Argument.NONE, null),
 
     /** A node begins with an empty disk. This and the next one are not written in scenarios. */

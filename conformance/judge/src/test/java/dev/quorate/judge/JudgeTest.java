@@ -410,7 +410,7 @@ class JudgeTest {
         Traits traits = Traits.of(delivery, Feature.RESTARTS);
         Subject subject = new Subject(host -> new Suspicious(host, delivery), traits, new Watchdog<>(Duration.ZERO));
         for (int seed = 0; seed < 4; seed++) {
-            JudgedRun run = Driver.play(subject, seed, true);
+            JudgedRun run = Driver.play(subject, seed, Set.of());
             String text = ScenarioText.write(List.of("a\ncomment"), run.scenario(), run.history());
             JudgedRun again = ScenarioText.read("text", text, traits).play(subject);
             assertEquals(text, ScenarioText.write(List.of("a", "comment"), again.scenario(), again.history()));

@@ -30,14 +30,16 @@ public record Traits(Delivery delivery, Set<Feature> features, List<Integer> siz
         VIEWS
     }
 
-    /** A group of optional methods of {@link Adapter}. */
+    /** A group of optional methods of {@link Adapter}, or a promise beyond the paper. */
     public enum Feature {
         RESTARTS,
         READS,
         LEASES,
         SNAPSHOTS,
         TRANSFERS,
-        MEMBERSHIP
+        MEMBERSHIP,
+        /** A minority that is deaf, mute, or cut off from some nodes does not disturb the others. That takes pre-votes and a quorum check. */
+        SICK_MINORITY
     }
 
     public Traits {

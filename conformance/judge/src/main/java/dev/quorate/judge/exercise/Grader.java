@@ -83,6 +83,9 @@ public final class Grader {
         judge.sizes(3, 4, 5).untilFirstFailure().effort(effort).savingIn(folder);
         if (stage == ExerciseStage.ELECTIONS) {
             judge.ignoring(CommonRule.PROGRESS.title());
+        } else if (stage == ExerciseStage.REPLICATION) {
+            // The only node with a timer might be down.
+            judge.ignoring(CommonRule.AVAILABILITY.title());
         }
         // Without restarts, a vote that is not kept shows more plainly as a second vote.
         return stage == ExerciseStage.RESTARTS

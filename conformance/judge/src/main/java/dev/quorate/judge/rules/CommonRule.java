@@ -6,7 +6,10 @@ public enum CommonRule implements Rule {
     READ_QUORUM(Kind.READ, "Before it answers a read, a node hears from a quorum after the read has begun."),
     AGREEMENT(Kind.HARM, "All nodes apply the same commands, each at the same index."),
     FRESH_READS(Kind.HARM, "A read sees every command that any node applied before the read began."),
-    PROGRESS(Kind.PROGRESS, "When the faults end, every voter applies a new command, and a read is answered.");
+    PROGRESS(Kind.PROGRESS, "When the faults end, every voter applies a new command, and a read is answered."),
+    AVAILABILITY(
+            Kind.PROGRESS, "A healthy majority serves clients and keeps its leader, without the other nodes (§2)."),
+    IDLE(Kind.PROGRESS, "Without new commands, the leader stays, and brings every voter up to date (§5.2, §5.3).");
 
     private final Kind kind;
     private final String sentence;

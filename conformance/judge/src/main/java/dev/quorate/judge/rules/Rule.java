@@ -18,7 +18,7 @@ public interface Rule {
         READ,
         /** What a client may rely on. A breach is harm in itself. */
         HARM,
-        /** The cluster must recover when the faults end. */
+        /** The cluster must work when the random faults have ended. */
         PROGRESS
     }
 

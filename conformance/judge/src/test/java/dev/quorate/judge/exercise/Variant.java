@@ -97,6 +97,13 @@ record Variant(String name, List<Patch> patches) {
             mistake(SAFETY, "acknowledges its whole log", "true, index", "true, lastLogIndex()"),
             mistake(SAFETY, "follows an old leader", "if (m.term() < currentTerm) {", "if (false) {"),
             mistake(SAFETY, "never backs off", BACK_OFF, "nextIndex.get(m.from())"),
+            mistake(
+                    SAFETY,
+                    "needs every vote",
+                    "isMajority(votesGranted.size())",
+                    "votesGranted.size() > peers.size()"),
+            mistake(SAFETY, "needs every copy", "isMajority(copies)", "copies > peers.size()"),
+            mistake(REPLICATION, "sends no heartbeats", "send(new AppendEntries(", "if (prev < log.size()) $0"),
             FIGURE_8,
             mistake(SAFETY, "keeps matchIndex", "matchIndex.put(peer, 0)", "matchIndex.putIfAbsent(peer, 0)"),
             mistake(SAFETY, "counts a reply of an old term", "Role.LEADER || m.term() < currentTerm", "Role.LEADER"),
