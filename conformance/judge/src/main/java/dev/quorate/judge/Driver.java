@@ -8,6 +8,7 @@ import dev.quorate.judge.rules.CommonRule;
 import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -73,7 +74,7 @@ final class Driver {
         int voters = traits.sizes().get(size);
         int spare = traits.has(Feature.MEMBERSHIP) && random.nextInt(3) == 0 ? 1 + random.nextInt(2) : 0;
         Setup setup = new Setup(Math.min(voters + spare, Traits.MAX_NODES), voters, random.nextInt(1_000_000));
-        return new JudgedRun(subject, setup).play(run -> {
+        JudgedRun played = new JudgedRun(subject, setup).play(run -> {
             Driver driver = new Driver(run, random, hasOneClock);
             int steps = setup.nodes() * (100 << random.nextInt(3));
             if (driver.chance(0.33)) {
@@ -90,6 +91,18 @@ final class Driver {
                 Recovery.allow(run);
             }
         });
+        // If it also stalls after a plain ending, then neither the minority nor the pause is to blame.
+        return stall(played)
+                .filter(noted -> noted.rule() != CommonRule.PROGRESS)
+                .map(noted -> played.scenario(noted).with(Ending.PLAIN).play(subject))
+                .filter(plain -> stall(plain).isPresent())
+                .orElse(played);
+    }
+
+    private static Optional<Referee.Noted> stall(JudgedRun run) {
+        return run.referee().noted().stream()
+                .filter(noted -> noted.rule().kind() == Rule.Kind.PROGRESS)
+                .findFirst();
     }
 
     /** Waiting for a stable leader takes many steps, so most runs end plainly. */
@@ -110,7 +123,7 @@ final class Driver {
             chosen |= Recovery.isMinority(run, chosen | NodeSet.of(node)) ? NodeSet.of(node) : 0;
             node = anyNode();
         }
-        return chosen;
+        return chosen & NodeSet.of(run.referee().monitor().config().members());
     }
 
     // Random values.

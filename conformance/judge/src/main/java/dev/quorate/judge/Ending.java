@@ -2,6 +2,7 @@ package dev.quorate.judge;
 
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Traits;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -45,6 +46,11 @@ record Ending(boolean isIdle, Fault fault, int minority) {
     @SuppressWarnings("EnumOrdinal") // The number is never saved.
     Scenario.Line line() {
         return new Scenario.Line(Verb.HEAL, Event.ALL, (2 * fault.ordinal() + (isIdle ? 1 : 0)) * NODE_SETS + minority);
+    }
+
+    /** This one without its pause, without its minority, and without both. */
+    List<Ending> simpler() {
+        return List.of(new Ending(false, fault, minority), new Ending(isIdle, Fault.DOWN, 0), PLAIN);
     }
 
     /** Whether a message arrives while the fault lasts. */

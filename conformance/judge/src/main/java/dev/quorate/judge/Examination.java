@@ -76,7 +76,8 @@ final class Examination {
         if (noted.rule().kind() == Rule.Kind.PROGRESS) {
             // Most steps of an attempt wait for the recovery. So first wait less, and see whether the result still
             // stalls.
-            Subject impatient = subject.recoveringWithin(Recovery.TICKS / 8);
+            Subject impatient =
+                    subject.recoveringWithin(Recovery.TICKS / (noted.rule() == CommonRule.PROGRESS ? 8 : 4));
             scenarios.stream()
                     .filter(scenario -> same.apply(scenario.play(impatient)).isPresent())
                     .findFirst()

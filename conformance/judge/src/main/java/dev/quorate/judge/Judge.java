@@ -91,7 +91,7 @@ public final class Judge {
 
     /**
      * Does not report these rules, such as {@code "ReadQuorum"}. After a guard is broken, the rest of its run may be
-     * checked only for harm.
+     * checked only for harm. Without {@code Progress}, there is no demand of {@code Availability} and {@code Idle} either.
      */
     public Judge ignoring(String... titles) {
         for (String title : titles) {

@@ -111,7 +111,8 @@ final class Picture {
                         labelled(
                                 "Heal",
                                 "The random faults end; the run goes on "
-                                        + run.ending().condition()));
+                                        + run.ending().condition()
+                                        + (run.ending().isIdle() ? ", then with all nodes and no clients" : "")));
                 withoutFaults++;
             }
             if (taken.seen().facts().isEmpty() && (verb == Verb.TICK || verb == Verb.START)) {
@@ -129,7 +130,7 @@ final class Picture {
         if (skipped > 0) {
             // Messages that arrive in the skipped steps must not look lost.
             Value network = steps.get(steps.size() - 1).state().get("network");
-            add(run.events().size(), labelled("Skip", "After %s more steps without faults".formatted(skipped)));
+            add(run.events().size(), labelled("Skip", "After %s more steps".formatted(skipped)));
             steps.get(steps.size() - 1).state().put("network", network);
         }
     }

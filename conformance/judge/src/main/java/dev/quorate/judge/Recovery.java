@@ -6,7 +6,6 @@ import dev.quorate.judge.adapter.Traits.Delivery;
 import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
-import dev.quorate.judge.rules.Config;
 import dev.quorate.judge.rules.Rule;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +32,6 @@ final class Recovery {
     /** With more messages in transit, they multiply faster than they arrive, and waiting only fills the memory. */
     private static final int STORM = 3_000;
 
-    private record Stall(Breach breach, String lastMessages) {}
-
     private final JudgedRun run;
     private final Referee referee;
     private final Rule rule;
@@ -43,7 +40,7 @@ final class Recovery {
     private final Ending lasting;
 
     /** Commands and reads with higher numbers are new. */
-    private final int old;
+    private int old;
 
     private final int rounds;
     private int running;
@@ -70,19 +67,18 @@ final class Recovery {
      */
     static void demand(JudgedRun run, Ending ending) {
         run.heals(ending);
-        int ticks = run.subject().recoveryTicks();
-        Optional<Stall> stall = Optional.empty();
-        if (ending.minority() != 0) {
-            stall = new Recovery(run, CommonRule.AVAILABILITY, ending, ticks).play();
+        boolean isWell = (ending.minority() == 0 || keeps(run, CommonRule.AVAILABILITY, ending))
+                && (!ending.isIdle() || keeps(run, CommonRule.IDLE, Ending.PLAIN));
+        if (isWell) {
+            keeps(run, CommonRule.PROGRESS, Ending.PLAIN);
         }
-        if (ending.isIdle() && stall.isEmpty()) {
-            stall = new Recovery(run, CommonRule.IDLE, Ending.PLAIN, ticks).play();
-        }
-        // If this fails, too, then neither the minority nor the pause was the reason.
-        Optional<Stall> last = new Recovery(run, CommonRule.PROGRESS, Ending.PLAIN, ticks).play();
-        (last.isPresent() ? last : stall)
-                .filter(found -> run.referee().isMonitoring())
-                .ifPresent(found -> run.referee().note(found.breach(), found.lastMessages()));
+    }
+
+    private static boolean keeps(JudgedRun run, Rule rule, Ending lasting) {
+        Recovery phase = new Recovery(run, rule, lasting, run.subject().recoveryTicks());
+        Optional<Breach> stall = phase.play().filter(any -> run.referee().isMonitoring());
+        stall.ifPresent(breach -> run.referee().note(breach, phase.lastMessages()));
+        return stall.isEmpty();
     }
 
     /** Ends the faults for a short while, so that differences between the nodes show. */
@@ -97,7 +93,7 @@ final class Recovery {
                 .allMatch(config -> config.isQuorum(node -> !NodeSet.has(nodes, node)));
     }
 
-    private Optional<Stall> play() {
+    private Optional<Breach> play() {
         if (run.delivery() == Delivery.VIEWS) {
             run.execute(Verb.PARTITION, Event.ALL, lasting.minority());
         } else {
@@ -113,24 +109,34 @@ final class Recovery {
                 run.lose(letter -> !arrives(letter));
             }
             if (run.inTransit().stream().filter(this::arrives).count() > STORM) {
-                Breach storm =
-                        rule.broken("%s, messages multiply until more than %d are in transit", condition(), STORM);
-                return Optional.of(new Stall(storm, lastMessages()));
+                return Optional.of(
+                        rule.broken("%s, messages multiply until more than %d are in transit", condition(), STORM));
             }
             if (round == 0 || round == rounds - LAST_TICKS) {
                 firstOfLastLetters = run.letters().size();
             }
-            for (int node : together ? List.of(Event.ALL) : NodeSet.list(running)) {
-                run.execute(Verb.TICK, node, 0);
-                deliver(run, this::arrives);
-            }
+            tick(together ? List.of(Event.ALL) : NodeSet.list(running));
             // A leader may stay silent until it gets a command, so the others are asked now and then.
             for (int node : round % 8 == 7 ? NodeSet.list(running) : List.of(referee.leader())) {
                 ask(node, round);
             }
             watchTerm();
         }
-        return missing().map(breach -> new Stall(breach, lastMessages()));
+        return missing();
+    }
+
+    private void tick(List<Integer> nodes) {
+        // Votes split only if several nodes time out before they hear from each other (§5.2).
+        boolean isInStep = rule == CommonRule.AVAILABILITY && run.setup().seed() % 2 == 0;
+        for (int node : nodes) {
+            run.execute(Verb.TICK, node, 0);
+            if (!isInStep) {
+                deliver(run, this::arrives);
+            }
+        }
+        for (int i = 0; isInStep && i < nodes.size(); i++) {
+            deliver(run, this::arrives);
+        }
     }
 
     private boolean arrives(Letter letter) {
@@ -146,14 +152,15 @@ final class Recovery {
                 .distinct()
                 .sorted()
                 .toList();
-        return kinds.isEmpty() ? "silence" : String.join(", ", kinds);
+        return (kinds.isEmpty() ? "silence" : String.join(", ", kinds))
+                + (lasting.fault() == Fault.DOWN ? "" : "; " + lasting.fault().word());
     }
 
     /** Removed nodes may disturb the others for ever, so an operator shuts them down (thesis, section 4.2.3). */
     private void stopRemovedNodes() {
-        List<Config> all = referee.monitor().configs();
+
         running &= NodeSet.of(referee.monitor().config().members())
-                | NodeSet.of(all.get(all.size() - 1).members());
+                | NodeSet.of(referee.monitor().leadersConfig().members());
     }
 
     private void ask(int node, int round) {
@@ -196,6 +203,10 @@ final class Recovery {
                 .reduce(referee.latestTerm(), Math::max);
         termTicks = highest == term ? termTicks + 1 : 0;
         term = highest;
+        if (rule == CommonRule.AVAILABILITY && termTicks == STABLE_TICKS) {
+            // The leader must still serve, whatever has piled up for the minority.
+            old = run.lastNumber();
+        }
     }
 
     // What is demanded.
@@ -205,16 +216,27 @@ final class Recovery {
             // A change of the members has made these nodes necessary.
             return Optional.empty();
         } else if (rule == CommonRule.IDLE) {
-            return elections().or(() -> behind(owedByLeader()));
+            return missingWhileIdle();
         }
         Optional<Long> index = newCommand();
         if (index.isEmpty()) {
             return broken("no node has applied a new command", "");
         }
         // A distant leader may keep a quorum, and then cannot reach all healthy nodes.
-        return behind(lasting.fault() == Fault.DISTANT ? 0 : index.get())
+        boolean isOutOfReach = lasting.fault() == Fault.DISTANT && NodeSet.has(lasting.minority(), referee.leader());
+        return behind(isOutOfReach ? 0 : index.get())
                 .or(() -> lacksRead() ? broken("no read was answered", "") : Optional.empty())
                 .or(() -> rule == CommonRule.AVAILABILITY ? elections() : Optional.empty());
+    }
+
+    private Optional<Breach> missingWhileIdle() {
+        if (!referee.monitor().config().equals(referee.monitor().leadersConfig())) {
+            // The change may need a command to commit. Until then, a removed voter hears no heartbeats.
+            return Optional.empty();
+        }
+        // With views, a leader needs no heartbeats, so it may not show.
+        boolean lacksLeader = referee.latestTerm() != term && run.delivery() != Delivery.VIEWS;
+        return elections().or(() -> lacksLeader ? broken("the latest term has no leader", "") : behind(owedByLeader()));
     }
 
     private Optional<Breach> elections() {

@@ -24,7 +24,7 @@ public record Replayed(Status status, String story, List<String> problems, int m
         List<String> problems = problems(run, ignored);
         boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
         Status status =
-                isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : passed(scenario, player);
+                isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : passed(scenario, player, run);
         return new Replayed(
                 status,
                 ScenarioText.write(List.of(), run.scenario(), run.history()),
@@ -33,12 +33,15 @@ public record Replayed(Status status, String story, List<String> problems, int m
                 Picture.save(run, ignored, folder, "replay"));
     }
 
-    /** If all of its messages are missing, the scenario was not really played. */
-    private static Status passed(Scenario scenario, Player player) {
+    /** If all of its messages are missing, or it leaves no quorum, the scenario was not really played. */
+    private static Status passed(Scenario scenario, Player player, JudgedRun run) {
         long deliveries = scenario.lines().stream()
                 .filter(line -> line.verb() == Verb.DELIVER)
                 .count();
-        return deliveries > 0 && player.missing() == deliveries ? Status.UNDECIDED : Status.OK;
+        return (deliveries > 0 && player.missing() == deliveries)
+                        || !Recovery.isMinority(run, run.ending().minority())
+                ? Status.UNDECIDED
+                : Status.OK;
     }
 
     static List<String> problems(JudgedRun run, Collection<Rule> ignored) {

@@ -71,6 +71,12 @@ record Scenario(Setup setup, List<Line> lines) {
         return new Scenario(setup, others);
     }
 
+    Scenario with(Ending ending) {
+        return with(lines.stream()
+                .map(line -> line.verb == Verb.HEAL ? ending.line() : line)
+                .toList());
+    }
+
     /** This scenario without the lines that need other features. */
     Scenario within(Traits traits) {
         return with(lines.stream().filter(line -> isPossible(line, traits)).toList());

@@ -206,7 +206,7 @@ final class ScenarioText {
     private static Ending ending(String line, Setup setup) {
         Matcher words = HEAL.matcher(line);
         if (!words.matches()) {
-            throw new BadInputException("expected a line such as \"heal\", or \"heal with n1 n2 down then idle\"");
+            throw new BadInputException("expected a line such as \"heal\", or \"heal with n1 down then idle\"");
         }
         boolean isIdle = words.group(3) != null;
         return words.group(1) == null

@@ -196,7 +196,8 @@ final class Search {
             }
         });
         sizes.add(run.setup().voters());
-        if (run.ending().minority() != 0) {
+        if (run.ending().minority() != 0
+                && Recovery.isMinority(run, run.ending().minority())) {
             counts.merge(run.ending().fault() == Ending.Fault.DOWN ? DOWN : SICK, 1L, Long::sum);
         }
         if (run.ending().isIdle()) {

@@ -71,11 +71,9 @@ final class Shrinking {
 
     private Failing coarse(Failing failing) {
         Failing shorter = without(failing, isAfterthought(failing));
-        shorter = orWith(
-                shorter,
-                shorter.lines().stream()
-                        .map(line -> line.verb() == Verb.HEAL ? Ending.PLAIN.line() : line)
-                        .toList());
+        for (Ending simpler : failing.run().ending().simpler()) {
+            shorter = orWith(shorter, shorter.scenario().with(simpler).lines());
+        }
         for (int node : NodeSet.list(NodeSet.all(failing.scenario().setup().nodes()))) {
             shorter = without(shorter, line -> line.node() == node);
             shorter = orWith(shorter, withTimeouts(shorter, node));

@@ -278,6 +278,77 @@ class JudgeTest {
                 quick(echo).replay(file).problems());
     }
 
+    private Replayed replay(Adapter.Factory nodes, String lines) throws IOException {
+        return quick(nodes)
+                .replay(Files.writeString(
+                        folder.resolve("run.txt"), "judge raft with 3 nodes, 3 voters, seed 1\n" + lines));
+    }
+
+    @Test
+    void aRaftThatNeedsEveryNodeFailsInASavedScenario() {
+        Adapter.Factory unanimous = host -> new SmallRaft(host) {
+            @Override
+            boolean isQuorum(long count) {
+                return count == host.voters().size();
+            }
+        };
+        Judgement judgement =
+                quick(unanimous).sizes(3).steps(50_000).untilFirstFailure().search();
+        assertEquals(List.of("Availability"), rules(judgement));
+        Example example = judgement.causes().get(0).example();
+        assertEquals(
+                List.of("Availability: " + example.what()),
+                quick(unanimous).replay(example.file()).problems());
+    }
+
+    @Test
+    void aRaftWithoutHeartbeatsFailsOnlyWhenItIsIdle() throws IOException {
+        Adapter.Factory quiet = host -> new SmallRaft(host) {
+            @Override
+            public void tick() {
+                if (!leads) {
+                    super.tick();
+                }
+            }
+        };
+        assertEquals(Status.OK, replay(quiet, "heal").status());
+        assertMentions(
+                "Idle: after 400 ticks without faults or clients, new elections",
+                replay(quiet, "heal then idle").problems());
+    }
+
+    @Test
+    void theRaftOfThePaperDoesNotBearADeafNode() throws IOException {
+        Adapter.Factory boasting = host -> new SmallRaft(host) {
+            @Override
+            public Traits traits() {
+                return Traits.of(Delivery.DATAGRAMS, Feature.SICK_MINORITY);
+            }
+        };
+        assertEquals(Status.OK, replay(boasting, "heal with n2 down then idle").status());
+        assertMentions(
+                "Availability: after 400 ticks with {n2} deaf",
+                replay(boasting, "heal with n2 deaf").problems());
+    }
+
+    @Test
+    void aScenarioWithoutAQuorumDecidesNothing() throws IOException {
+        assertEquals(
+                Status.UNDECIDED, replay(SmallRaft::new, "heal with n1 n2 down").status());
+    }
+
+    @Test
+    void theVerdictSaysHowFarItReaches() {
+        String report = quick(SmallRaft::new)
+                .seed(7)
+                .sizes(3)
+                .ignoring("Idle")
+                .keepsTheRules()
+                .toString();
+        assertMentions("; seed 7, datagrams, [3] voters; not tested: reads, leases,", report);
+        assertTrue(report.endsWith("idle runs, Idle"), report);
+    }
+
     @Test
     void ignoringARuleThatEndsEveryRunDecidesNothing() {
         Judge judge = quick(host -> {
@@ -390,6 +461,7 @@ class JudgeTest {
                     deliver n1 Vote  | :2: expected a link and a message
                     read n1 r1       | :2: the traits of the adapter do not allow this
                     partition n1     | :2: the traits of the adapter do not allow this
+                    heal with n1 mute | :2: the traits of the adapter do not allow this
                     heal now         | :2: expected a line such as "heal"
                     """)
     void aWrongLineOfAScenarioIsNamed(String line, String message) throws IOException {

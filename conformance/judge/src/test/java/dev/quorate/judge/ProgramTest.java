@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.judge.rules.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that speak the line protocol, and programs that get it wrong. */
 @DisabledOnOs(OS.WINDOWS)
@@ -132,6 +134,41 @@ class ProgramTest {
     void theExampleInPythonKeepsTheRules() {
         Judgement judgement = judge(20_000, "python3", EXAMPLE.toString());
         assertEquals(Status.OK, judgement.status(), judgement.toString());
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CandidateIgnoresPreVotes",
+                "GrantsPreVoteInOldTerm",
+                "IgnoresTermOfRefusal",
+                "RefusesShorterLog",
+                "HeartbeatDoesNotCommit",
+                "HeartbeatNamesFirstEntry",
+                "NoHeartbeats",
+                "CommitNeedsOneMore",
+                "TimeoutIsDrawnOnce",
+                "DeposedLeaderHasNoTimer",
+                "LostMessagesFillTheWindow"
+            })
+    void theDefaultSearchFindsABugOfProgress(String name) {
+        Judgement judgement = judgeVariant(name, (int) Judge.DEFAULT_STEPS);
+        assertEquals(
+                List.of(Rule.Kind.PROGRESS),
+                judgement.causes().stream().map(cause -> cause.rule().kind()).toList(),
+                judgement.toString());
+    }
+
+    @Test
+    @Tag("full")
+    void thePreVoteOfThoseBugsIsNotToBlame() {
+        Judgement judgement = judgeVariant("PreVoting", 300_000);
+        assertEquals(Status.OK, judgement.status(), judgement.toString());
+    }
+
+    private Judgement judgeVariant(String name, int steps) {
+        return judge(steps, "python3", "src/test/resources/progress_bugs.py", EXAMPLE.toString(), name);
     }
 
     @Test

@@ -187,7 +187,7 @@ class SmallRaft implements Adapter {
         return host.voters().stream().filter(node -> node != host.id()).toList();
     }
 
-    private boolean isQuorum(long count) {
+    boolean isQuorum(long count) {
         return 2 * count > host.voters().size();
     }
 

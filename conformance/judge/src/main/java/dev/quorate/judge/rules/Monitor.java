@@ -45,6 +45,9 @@ public interface Monitor {
     /** The configuration that is committed. */
     Config config();
 
+    /** The configuration that the latest leader uses, which may not be committed. */
+    Config leadersConfig();
+
     /** All configurations that have been in force at any leader, oldest first. */
     List<Config> configs();
 

@@ -443,6 +443,11 @@ final class RaftMonitor implements Monitor {
     }
 
     @Override
+    public Config leadersConfig() {
+        return rules.leaders.isEmpty() ? config : rules.leaders.lastEntry().getValue().config;
+    }
+
+    @Override
     public List<Config> configs() {
         return configs;
     }

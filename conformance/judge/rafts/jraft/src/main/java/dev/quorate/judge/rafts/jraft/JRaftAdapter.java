@@ -1,5 +1,6 @@
 package dev.quorate.judge.rafts.jraft;
 
+import java.util.EnumSet;
 import static dev.quorate.judge.rafts.jraft.Peers.configuration;
 import static dev.quorate.judge.rafts.jraft.Peers.ids;
 import static dev.quorate.judge.rafts.jraft.Peers.peer;
@@ -90,7 +91,7 @@ public final class JRaftAdapter implements Adapter, Disk.Watcher {
 
     @Override
     public Traits traits() {
-        return Traits.of(Traits.Delivery.CALLS, Traits.Feature.values());
+        return Traits.of(Traits.Delivery.CALLS, EnumSet.range(Traits.Feature.RESTARTS, Traits.Feature.MEMBERSHIP).toArray(Traits.Feature[]::new));
     }
 
     @Override
