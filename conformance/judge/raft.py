@@ -32,6 +32,7 @@ class Node:
         self.role = "follower"
         self.commit = 0
         self.last_command = 0  # the whole state machine: the index of the last command
+        self.waiting = set()  # the commands whose clients wait here for an answer
         self.reset_timer()
 
     def reset_timer(self):
@@ -71,7 +72,10 @@ class Node:
     def propose(self, command):
         if self.role == "leader":
             self.store_log(len(self.log), [{"term": self.term, "command": command}])
+            self.waiting.add(command)
             self.replicate_to_all()
+        else:
+            self.report("Refused", command=command)
 
     def read(self, read):
         """Starts a round of messages, which asks a quorum whether this node still leads (§8)."""
@@ -178,8 +182,14 @@ class Node:
         while self.commit < index:
             self.commit += 1
             if "command" in self.log[self.commit]:
-                self.last_command = self.commit
-                self.report("Applied", index=self.commit, command=self.log[self.commit]["command"])
+                self.apply(self.commit, self.log[self.commit]["command"])
+
+    def apply(self, index, command):
+        self.last_command = index
+        self.report("Applied", index=index, command=command)
+        if command in self.waiting:
+            self.waiting.remove(command)
+            self.report("Succeeded", index=index, command=command)
 
     def answer_reads(self):
         while self.reads:
@@ -194,7 +204,7 @@ def handle(nodes, request):
     """Answers one request of the judge."""
     action = request["do"]
     if action == "hello":
-        return {"version": 1, "delivery": "datagrams", "features": ["restarts", "reads"],
+        return {"version": 1, "delivery": "datagrams", "features": ["replies", "restarts", "reads"],
                 "sizes": [3, 4, 5, 6, 7]}
     if action == "start":
         nodes[request["node"]] = Node(request["node"], request["nodes"], request["seed"])

@@ -71,6 +71,7 @@ final class Examination {
     Shown shrink(Noted noted, List<Scenario> scenarios) {
         Function<JudgedRun, Optional<Noted>> same = run -> causes(run).stream()
                 .filter(other -> other.cause().equals(noted.cause()))
+                .filter(other -> other.after().isEmpty() || noted.after().isPresent())
                 .findFirst();
         List<Scenario> candidates = new ArrayList<>(scenarios);
         if (noted.rule().kind() == Rule.Kind.PROGRESS) {
@@ -138,7 +139,7 @@ final class Examination {
         scenario.lines().forEach(line -> line.verb().feature().ifPresent(features::add));
         Traits all = subject.traits();
         features.retainAll(all.features());
-        return subject.with(new Traits(all.delivery(), features, all.sizes()));
+        return subject.with(all.withFeatures(features));
     }
 
     /**
@@ -151,7 +152,10 @@ final class Examination {
         }
         Search.checkDeterministic(run);
         BooleanSupplier isOverTime = deadline();
-        Shown shown = shrink(subject, List.of(run.scenario()), Examination::harm);
+        // A lost write must not shrink to replicas that only diverge.
+        Rule suffered = harm(run).orElseThrow().rule();
+        Shown shown = shrink(
+                subject, List.of(run.scenario()), shorter -> harm(shorter).filter(harm -> harm.rule() == suffered));
         String doubt = isOverTime.getAsBoolean() ? " (not fully shrunk, so another bug may be the reason)" : "";
         return Optional.of(new Harm(shown.noted().breach().getMessage() + doubt, shown.scenario()))
                 .filter(harm -> isHarmful(noted, harm.scenario().play(subject)));

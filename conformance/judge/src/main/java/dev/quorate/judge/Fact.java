@@ -4,7 +4,8 @@ import dev.quorate.judge.adapter.Write;
 import java.util.List;
 
 /** Something that a node has reported. Its text is the line in a scenario. */
-sealed interface Fact permits Letter, Fact.Stored, Fact.Applied, Fact.Restored, Fact.Answered {
+sealed interface Fact
+        permits Letter, Fact.Stored, Fact.Applied, Fact.Succeeded, Fact.Refused, Fact.Restored, Fact.Answered {
     /**
      * All that the judge knows of a node's state.
      *
@@ -25,6 +26,20 @@ sealed interface Fact permits Letter, Fact.Stored, Fact.Applied, Fact.Restored, 
         @Override
         public String toString() {
             return oneLine("applies " + command + " at index " + index);
+        }
+    }
+
+    record Succeeded(long index, String command) implements Fact {
+        @Override
+        public String toString() {
+            return oneLine("tells the client that " + command + " has succeeded at index " + index);
+        }
+    }
+
+    record Refused(String command) implements Fact {
+        @Override
+        public String toString() {
+            return oneLine("refuses " + command);
         }
     }
 

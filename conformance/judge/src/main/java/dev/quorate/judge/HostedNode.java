@@ -159,6 +159,20 @@ final class HostedNode implements Host {
     }
 
     @Override
+    public void succeeded(long index, String command) {
+        if (index < 1) {
+            refuse("reported the success of %s at index %d; indexes count from 1".formatted(command, index));
+        } else {
+            report(new Fact.Succeeded(index, command));
+        }
+    }
+
+    @Override
+    public void refused(String command) {
+        report(new Fact.Refused(command));
+    }
+
+    @Override
     public void restored(long index) {
         if (index < 0) {
             refuse("restored the state at index " + index);

@@ -195,7 +195,8 @@ public final class Judge {
             answer.set(adapter.traits());
             return adapter;
         };
-        Subject unknown = new Subject(asking, Traits.of(Traits.Delivery.DATAGRAMS), watchdog);
+        Subject unknown =
+                new Subject(asking, Traits.of(Traits.Delivery.DATAGRAMS).withDesign(Traits.Design.values()), watchdog);
         new JudgedRun(unknown, new Setup(Traits.MIN_NODES, Traits.MIN_NODES, 0))
                 .play(run -> {})
                 .crash()
@@ -211,6 +212,7 @@ public final class Judge {
         Feature[] used = Arrays.stream(Feature.values())
                 .filter(feature -> declared.has(feature) && !unused.contains(feature))
                 .toArray(Feature[]::new);
-        return new Traits(declared.delivery(), Set.of(used), sizes.isEmpty() ? declared.sizes() : sizes);
+        return new Traits(
+                declared.delivery(), Set.of(used), sizes.isEmpty() ? declared.sizes() : sizes, declared.design());
     }
 }

@@ -18,6 +18,7 @@ import dev.quorate.judge.Fact.Seen;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Delivery;
 import dev.quorate.judge.rules.Rule;
+import dev.quorate.raft.Node;
 import java.io.Serial;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,8 +49,8 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             });
     private static final Simulation<Seen, Event, ?> NO_PROPERTIES = BINDING.simulation(new Constants(Map.of()));
 
-    /** A step that a node has taken, as part of the run's {@code event}-th event. */
-    record Taken(int event, Event at, Seen seen) {}
+    /** A step that a node has taken, as part of the run's {@code event}-th event. See {@link ShownAsRaft} for its state. */
+    record Taken(int event, Event at, Seen seen, Optional<Node> state) {}
 
     /** An exception of the adapter. */
     record Crash(Event event, Throwable thrown) {
@@ -102,7 +103,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     JudgedRun(Subject subject, Setup setup) {
         this.subject = subject;
         this.setup = setup;
-        referee = new Referee(setup);
+        referee = new Referee(setup, subject.traits());
         views = new int[setup.nodes() + 1];
         Map<Class<?>, Object> shared = Collections.synchronizedMap(new HashMap<>());
         for (int id = 1; id <= setup.nodes(); id++) {
@@ -289,7 +290,11 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         if (delivery() == Delivery.VIEWS) {
             lose(this::isOutOfView);
         }
-        history.add(new Taken(events.size(), event, reaction.after()));
+        history.add(new Taken(
+                events.size(),
+                event,
+                reaction.after(),
+                shownAsRaft(event.node()).map(ShownAsRaft::state)));
         for (Fact fact : reaction.after().facts()) {
             try {
                 referee.saw(event.node(), fact, reaction.after().clock());
@@ -297,6 +302,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
                 throw nonsense("n%d reported \"%s\": %s".formatted(event.node(), fact, e.getMessage()));
             }
         }
+        referee.stepEnded(event.node());
     }
 
     // The nodes as a protocol.
@@ -353,6 +359,10 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     }
 
     // What has happened.
+
+    Optional<ShownAsRaft> shownAsRaft(int node) {
+        return hosts.get(node - 1).adapter() instanceof ShownAsRaft shown ? Optional.of(shown) : Optional.empty();
+    }
 
     Subject subject() {
         return subject;

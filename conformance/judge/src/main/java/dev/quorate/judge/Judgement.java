@@ -4,6 +4,7 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param causes the ways in which rules were broken
  * @param crashes the exceptions of the adapter or its library. They break no rule
- * @param untested the declared features that have never worked in any run
+ * @param untested the declared features that have never worked in any run, and the designs that the judge cannot decide
  * @param ignored the rules that were not reported
  * @param counts how much was tested: runs, steps, leaders, commands, and what the features add
  * @param seconds the time of the search, without shrinking
@@ -44,6 +45,7 @@ public record Judgement(
      * @param runs the number of runs in which it showed
      * @param firstStep the number of steps until it first showed, and {@code firstSecond} the time
      * @param harm a scenario in which a write is lost or a read is stale because of it, if the search has found one
+     * @param after the rule that was broken earlier in its scenario. It never showed without an earlier breach, so it may be a consequence
      */
     public record Cause(
             Rule rule,
@@ -52,7 +54,8 @@ public record Judgement(
             long firstStep,
             double firstSecond,
             Example example,
-            Optional<Example> harm) {}
+            Optional<Example> harm,
+            Optional<Rule> after) {}
 
     /** One kind of exception, with the number of runs that it has ended, and of steps until the first. */
     public record Crash(long runs, long firstStep, Example example) {}
@@ -68,9 +71,11 @@ public record Judgement(
     @Override
     public String toString() {
         List<String> lines = new ArrayList<>();
-        causes.stream().map(Cause::rule).distinct().forEach(rule -> {
-            lines.add(line("broken", rule.title() + ": " + rule.sentence()));
-            causes.stream().filter(cause -> cause.rule() == rule).forEach(cause -> describe(cause, lines));
+        Map<String, List<Cause>> byHeading = causes.stream()
+                .collect(Collectors.groupingBy(Judgement::heading, LinkedHashMap::new, Collectors.toList()));
+        byHeading.forEach((heading, same) -> {
+            lines.add(heading);
+            same.forEach(cause -> describe(cause, lines));
         });
         for (Crash crash : crashes) {
             lines.add(line("crash", crash.example().what()));
@@ -89,6 +94,14 @@ public record Judgement(
                 "judge raft: %s, %.1f s, %,.0f steps/s; %s",
                 verdict(), seconds, counts.get("steps") / seconds, reach()));
         return String.join(System.lineSeparator(), lines);
+    }
+
+    private static String heading(Cause cause) {
+        String rule = cause.rule().title() + ": " + cause.rule().sentence();
+        return cause.after()
+                .map(first ->
+                        line("then", rule + "\nThis may be a consequence of " + first.title() + "; mend that first."))
+                .orElse(line("broken", rule));
     }
 
     private String reach() {

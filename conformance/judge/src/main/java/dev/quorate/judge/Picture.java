@@ -2,13 +2,13 @@ package dev.quorate.judge;
 
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.value.Codec;
 import dev.quorate.checker.value.Value;
 import dev.quorate.harness.page.TracePage;
 import dev.quorate.judge.JudgedRun.Taken;
 import dev.quorate.judge.Referee.Noted;
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Summary;
-import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.Config;
 import dev.quorate.judge.rules.Monitor;
 import dev.quorate.judge.rules.Rule;
@@ -28,6 +28,7 @@ final class Picture {
     private static final int MAX_STEPS_WITHOUT_FAULTS = 100;
 
     private static final long NO_TERM = Long.MIN_VALUE;
+    private static final Codec<dev.quorate.raft.Node> STATES = Codec.of(dev.quorate.raft.Node.class);
 
     /** What a node has shown since it started, apart from its disk. */
     private static final class Node {
@@ -35,6 +36,7 @@ final class Picture {
         long lastApplied;
         String answered = "None";
         long led = NO_TERM;
+        Optional<dev.quorate.raft.Node> own = Optional.empty();
     }
 
     /** A step of the trace, which belongs to the run's {@code event}-th event. */
@@ -57,14 +59,12 @@ final class Picture {
     /** The referee's monitor has stopped at the first broken guard. This one goes on to follow the disks. */
     private final Monitor monitor;
 
-    private boolean isBroken;
-
     private Picture(JudgedRun run) {
         this.run = run;
         nodes = IntStream.rangeClosed(0, run.setup().nodes())
                 .mapToObj(id -> new Node())
                 .toArray(Node[]::new);
-        monitor = Monitor.of(Config.of(run.setup().voters()), breach -> {});
+        monitor = Monitor.trusting(Config.of(run.setup().voters()));
         for (int i = 0; i < run.steps(); i++) {
             arrivals.putIfAbsent(run.history().get(i).at().letter(), i);
         }
@@ -85,11 +85,11 @@ final class Picture {
                 .filter(noted -> !ignored.contains(noted.rule()))
                 .forEach(picture::mark);
         run.crash().ifPresent(crash -> {
-            picture.add(run.events().size(), fields(crash.event()));
+            picture.add(run.events().size(), picture.fields(crash.event()));
             picture.mark(run.events().size(), "Crash", crash.toString(), "");
         });
         String description = "A run of %s nodes".formatted(run.setup().nodes());
-        String spec = "judged-raft";
+        String spec = run.shownAsRaft(1).isPresent() ? "raft" : "judged-raft";
         return new Trace(
                 new Trace.Header(spec, spec, description, Map.of(), OptionalInt.empty()),
                 List.of("network", "nodes"),
@@ -98,12 +98,13 @@ final class Picture {
     }
 
     private void followTheRun() {
+        run.history().stream().filter(taken -> taken.at().verb() == Verb.START).forEach(this::follow);
         add(0, Map.of());
         int healedAt = run.healedAt() < 0 ? Integer.MAX_VALUE : run.healedAt();
         int withoutFaults = 0;
         for (int i = 0; i < run.steps(); i++) {
             Taken taken = run.history().get(i);
-            Verb verb = taken.at().verb();
+
             if (taken.event() > healedAt && withoutFaults == 0) {
                 inTransit.clear();
                 add(
@@ -115,7 +116,7 @@ final class Picture {
                                         + (run.ending().isIdle() ? ", then with all nodes and no clients" : "")));
                 withoutFaults++;
             }
-            if (taken.seen().facts().isEmpty() && (verb == Verb.TICK || verb == Verb.START)) {
+            if (!isShown(taken)) {
                 continue;
             }
             // The viewer draws a message as lost if it leaves the network without arriving.
@@ -135,6 +136,23 @@ final class Picture {
         }
     }
 
+    private boolean isShown(Taken taken) {
+        return switch (taken.at().verb()) {
+            case START -> false;
+            case TICK ->
+                !taken.seen().facts().isEmpty()
+                        || !taken.state().equals(nodes[taken.at().node()].own);
+            case DELIVER -> isShown(taken.at().letter());
+            default -> true;
+        };
+    }
+
+    private boolean isShown(Letter letter) {
+        return run.shownAsRaft(letter.sender)
+                .map(sender -> sender.message(letter.message).isPresent())
+                .orElse(true);
+    }
+
     private void follow(Taken taken) {
         int id = taken.at().node();
         if (taken.at().verb() == Verb.RESTART) {
@@ -142,12 +160,13 @@ final class Picture {
             nodes[id] = new Node();
         }
         Node node = nodes[id];
+        node.own = taken.state();
         int length = monitor.storedAt(id).log().size();
         for (Fact fact : taken.seen().facts()) {
-            tellTheMonitor(id, fact);
+            Referee.tell(monitor, id, fact, taken.at().verb() == Verb.START);
             if (fact instanceof Letter letter) {
                 node.led = letter.summary instanceof Summary.FromLeader message ? message.term() : node.led;
-                if (letter.receiver != id || arrivals.containsKey(letter)) {
+                if (isShown(letter) && (letter.receiver != id || arrivals.containsKey(letter))) {
                     inTransit.add(letter);
                 }
             } else if (fact instanceof Fact.Applied command) {
@@ -161,6 +180,10 @@ final class Picture {
                         .filter(command -> !command.isEmpty())
                         .forEach(node.applied::add);
                 node.lastApplied = state.index();
+            } else if (fact instanceof Fact.Succeeded success) {
+                node.answered = success.command() + " succeeded";
+            } else if (fact instanceof Fact.Refused refusal) {
+                node.answered = refusal.command() + " refused";
             } else if (fact instanceof Fact.Answered answer) {
                 node.answered = "r%s at index %s".formatted(answer.read(), answer.index());
             }
@@ -170,24 +193,12 @@ final class Picture {
         }
     }
 
-    private void tellTheMonitor(int node, Fact fact) {
-        try {
-            if (fact instanceof Fact.Stored stored) {
-                monitor.stored(node, stored.write());
-            } else if (!isBroken && fact instanceof Letter letter && !(letter.summary instanceof Summary.Other)) {
-                monitor.sent(node, letter.receiver, letter.summary);
-            }
-        } catch (Breach | IllegalArgumentException e) {
-            isBroken = true;
-        }
-    }
-
     // Problems.
 
     private void mark(Noted noted) {
         Rule rule = noted.rule();
         String title = rule.kind() == Rule.Kind.HARM ? "Harm" : "Breaks " + rule.title();
-        mark(noted.events(), title, noted.breach().getMessage(), rule.sentence());
+        mark(noted.events(), title, noted.what(), rule.sentence());
     }
 
     private void mark(int event, String title, String what, String rule) {
@@ -204,11 +215,11 @@ final class Picture {
     private void add(int event, Map<String, Value> fields) {
         Map<Value, Value> all = new HashMap<>();
         for (int id = 1; id < nodes.length; id++) {
-            all.put(name(id), state(id));
+            all.put(name(id), nodes[id].own.map(STATES::encode).orElse(state(id)));
         }
         Map<String, Value> state = new HashMap<>();
         state.put("nodes", Value.function(all));
-        state.put("network", Value.set(inTransit.stream().map(Picture::message).toList()));
+        state.put("network", Value.set(inTransit.stream().map(this::message).toList()));
         steps.add(new Step(event, fields, new ArrayList<>(), state));
     }
 
@@ -225,7 +236,7 @@ final class Picture {
                 "answered", Value.of(node.answered)));
     }
 
-    private static Map<String, Value> fields(Event event) {
+    private Map<String, Value> fields(Event event) {
         String node = "n" + event.node();
         String argument = event.verb().argument.prefix + event.argument();
         String label = switch (event.verb()) {
@@ -254,14 +265,18 @@ final class Picture {
         return new HashMap<>(Map.of("type", Value.of(type), "label", Value.of(label)));
     }
 
-    private static Value message(Letter letter) {
-        String type = Letter.kindOf(letter.text());
+    private Value message(Letter letter) {
+        String text = run.shownAsRaft(letter.sender)
+                .flatMap(sender -> sender.message(letter.message))
+                .map(own -> Fact.describe(own).replaceFirst("from \\w+, to \\w+, ", ""))
+                .orElse(letter.text());
+        String type = Letter.kindOf(text);
         return Value.record(Map.of(
                 "type", Value.of(type),
                 "from", name(letter.sender),
                 "to", name(letter.receiver),
                 "number", Value.of(letter.number),
-                "summary", Value.of(letter.text().substring(type.length()).strip())));
+                "summary", Value.of(text.substring(type.length()).strip())));
     }
 
     private static Value name(int node) {

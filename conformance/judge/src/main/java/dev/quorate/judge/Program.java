@@ -55,7 +55,13 @@ public final class Program implements Adapter.Factory, AutoCloseable {
         pipe = new Pipe(command, showsErrors);
         Stream.concat(
                         Stream.of(RaftFacts.class.getClasses()),
-                        Stream.of(Summary.Other.class, Fact.Applied.class, Fact.Restored.class, Fact.Answered.class))
+                        Stream.of(
+                                Summary.Other.class,
+                                Fact.Applied.class,
+                                Fact.Succeeded.class,
+                                Fact.Refused.class,
+                                Fact.Restored.class,
+                                Fact.Answered.class))
                 .forEach(type -> types.put(type.getSimpleName(), type));
     }
 
@@ -150,6 +156,10 @@ public final class Program implements Adapter.Factory, AutoCloseable {
                 host.stored(write);
             } else if (fact instanceof Fact.Applied applied) {
                 host.applied(applied.index(), applied.command());
+            } else if (fact instanceof Fact.Succeeded success) {
+                host.succeeded(success.index(), success.command());
+            } else if (fact instanceof Fact.Refused refusal) {
+                host.refused(refusal.command());
             } else if (fact instanceof Fact.Restored restored) {
                 host.restored(restored.index());
             } else if (fact instanceof Fact.Answered answered) {

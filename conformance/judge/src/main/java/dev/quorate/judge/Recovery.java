@@ -3,6 +3,7 @@ package dev.quorate.judge;
 import dev.quorate.judge.Ending.Fault;
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Traits.Delivery;
+import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
@@ -89,6 +90,9 @@ final class Recovery {
 
     /** Whether the other nodes are a quorum, whichever configuration each of them believes in. */
     static boolean isMinority(JudgedRun run, int nodes) {
+        if (run.traits().has(Design.OTHER_QUORUMS)) {
+            return nodes == 0;
+        }
         return run.referee().monitor().configs().stream()
                 .allMatch(config -> config.isQuorum(node -> !NodeSet.has(nodes, node)));
     }
@@ -225,6 +229,7 @@ final class Recovery {
         // A distant leader may keep a quorum, and then cannot reach all healthy nodes.
         boolean isOutOfReach = lasting.fault() == Fault.DISTANT && NodeSet.has(lasting.minority(), referee.leader());
         return behind(isOutOfReach ? 0 : index.get())
+                .or(() -> lacksReply() ? broken("no client was told of success", "") : Optional.empty())
                 .or(() -> lacksRead() ? broken("no read was answered", "") : Optional.empty())
                 .or(() -> rule == CommonRule.AVAILABILITY ? elections() : Optional.empty());
     }
@@ -277,9 +282,18 @@ final class Recovery {
     /** The index of the first command that was proposed in this phase, and is applied. */
     private Optional<Long> newCommand() {
         return referee.applied().entrySet().stream()
-                .filter(applied -> Integer.parseInt(applied.getValue().substring(1)) > old)
+                .filter(applied -> isNew(applied.getValue()))
                 .map(Map.Entry::getKey)
                 .findFirst();
+    }
+
+    private boolean isNew(String command) {
+        return Integer.parseInt(command.substring(1)) > old;
+    }
+
+    private boolean lacksReply() {
+        return run.traits().has(Feature.REPLIES)
+                && referee.succeeded().values().stream().noneMatch(this::isNew);
     }
 
     private boolean lacksRead() {

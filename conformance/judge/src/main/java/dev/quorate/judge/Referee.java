@@ -3,6 +3,7 @@ package dev.quorate.judge;
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits;
+import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
 import dev.quorate.judge.rules.Config;
@@ -10,19 +11,15 @@ import dev.quorate.judge.rules.Monitor;
 import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Watches one run. It passes the facts to the monitor until that throws a breach. Independently of that, it
- * compares what state machines and clients see, so that it can tell the harm that follows.
+ * Watches one run. It passes the facts to the monitor until that throws a breach. Independently of that, it looks for the {@link Harms} that follow.
  */
 final class Referee {
     /**
@@ -30,8 +27,16 @@ final class Referee {
      *
      * @param events the number of the run's events up to this one
      * @param trigger the kind of that event; for a stall, the kinds of messages that go on
+     * @param after an earlier breach in this run, of which this one may be a consequence
      */
-    record Noted(Breach breach, int events, String trigger) {
+    record Noted(Breach breach, int events, String trigger, Optional<Rule> after) {
+        /** Says what has happened, and marks a consequence. */
+        String what() {
+            return breach.getMessage()
+                    + after.map(rule -> " (perhaps a consequence of " + rule.title() + ")")
+                            .orElse("");
+        }
+
         Rule rule() {
             return breach.rule();
         }
@@ -42,23 +47,23 @@ final class Referee {
         }
     }
 
-    /** A read, with the step in which it began and the last command that any node had applied then. */
-    private record Read(int step, long newest) {}
+    /** A read, with the step in which it began and the index that it must see. */
+    private record Read(int step, long visible) {}
 
-    private final Monitor monitor;
+    private final Traits traits;
+    private Monitor monitor;
+
+    /** Takes the place of the monitor as soon as the design is outside the rules. */
+    private final Monitor trusting;
+
+    private final Harms harms = new Harms();
     private final int nodes;
     private final List<Noted> noted = new ArrayList<>();
     private boolean isMonitoring = true;
     private boolean isHarmed;
 
-    private final Set<String> proposed = new HashSet<>();
+    private boolean isStarting;
     private final Map<Integer, Read> reads = new HashMap<>();
-
-    /** The first command that was applied at each index. */
-    private final NavigableMap<Long, String> applied = new TreeMap<>();
-
-    /** For each node, the index of the last command in its state machine. */
-    private final long[] position = new long[Traits.MAX_NODES + 1];
 
     private final Map<Long, Integer> leaders = new HashMap<>();
     private long latestTerm = Long.MIN_VALUE;
@@ -70,9 +75,12 @@ final class Referee {
     private Event cause;
     private int events;
 
-    Referee(Setup setup) {
+    Referee(Setup setup, Traits traits) {
+        this.traits = traits;
         nodes = setup.nodes();
-        monitor = Monitor.of(Config.of(setup.voters()), this::note);
+        Config initial = Config.of(setup.voters());
+        trusting = Monitor.trusting(initial);
+        monitor = traits.has(Design.OTHER_QUORUMS) ? trusting : Monitor.of(initial, traits, this::note);
     }
 
     /** The next facts follow from this event, which is the run's {@code count}-th. */
@@ -85,23 +93,30 @@ final class Referee {
         note(breach, cause == null ? Verb.START.word() : cause.kind());
     }
 
-    /** Keeps the first breach of each rule. */
+    /** Keeps the first breach of each rule, and the first harm. */
     void note(Breach breach, String trigger) {
-        if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule())) {
-            noted.add(new Noted(breach, events, trigger));
-            isHarmed |= breach.rule().kind() == Rule.Kind.HARM;
+        boolean isHarm = breach.rule().kind() == Rule.Kind.HARM;
+        if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule()) && !(isHarm && isHarmed)) {
+            Optional<Rule> after = noted.stream()
+                    .map(Noted::rule)
+                    .filter(rule -> !isHarm && (rule.kind() == Rule.Kind.GUARD || rule.kind() == Rule.Kind.DISK))
+                    .findFirst();
+            noted.add(new Noted(breach, events, trigger, after));
+            isHarmed |= isHarm;
         }
     }
 
     /** A node is about to take a step. */
     void expect(Event event, int step) {
+        isStarting = event.verb() == Verb.START;
         switch (event.verb()) {
-            case PROPOSE -> proposed.add(Verb.Argument.COMMAND.prefix + event.argument());
-            case READ -> reads.putIfAbsent(event.argument(), new Read(step, newest()));
+            case PROPOSE -> harms.proposed(Verb.Argument.COMMAND.prefix + event.argument());
+            case READ -> reads.putIfAbsent(event.argument(), new Read(step, harms.visible()));
             // Its quorum may have answered at any time before.
-            case LEASE_READ -> reads.putIfAbsent(event.argument(), new Read(0, newest()));
+            case LEASE_READ -> reads.putIfAbsent(event.argument(), new Read(0, harms.visible()));
             case RESTART -> {
-                position[event.node()] = 0;
+                harms.restores(event.node(), 0);
+                trusting.restarted(event.node());
                 monitor.restarted(event.node());
             }
             default -> {}
@@ -114,29 +129,61 @@ final class Referee {
      * @throws IllegalArgumentException if it makes no sense
      */
     void saw(int node, Fact fact, int[] clock) {
-        if (isMonitoring) {
-            int known = monitor.configs().size();
+        int known = trusting.configs().size();
+        tell(trusting, node, fact, isStarting);
+        checkVotersExist(known);
+        if (isStarting) {
+            checkFirstEntries(node);
+        }
+        if (traits.has(Design.APPLIED_CONFIGURATIONS) && trusting.configs().size() > 1) {
+            monitor = trusting;
+        }
+        if (isMonitoring && !isOutsideTheRules()) {
             try {
                 checkRules(node, fact, clock);
             } catch (Breach breach) {
                 isMonitoring = false;
                 note(breach);
             }
-            checkVotersExist(known);
         }
+        checkHarm(node, fact).ifPresent(this::note);
+        count(node, fact);
+    }
+
+    /** A node has reported all facts of its step. */
+    void stepEnded(int node) {
+        monitor.stepEnded(node);
+    }
+
+    /** Passes on what a fact says about messages, disks and commits. */
+    static void tell(Monitor monitor, int node, Fact fact, boolean isStarting) {
+        if (fact instanceof Letter letter && !(letter.summary instanceof Summary.Other)) {
+            monitor.sent(node, letter.receiver, letter.summary);
+        } else if (fact instanceof Fact.Stored stored && isStarting) {
+            monitor.storedAtStart(node, stored.write());
+        } else if (fact instanceof Fact.Stored stored) {
+            monitor.stored(node, stored.write());
+        } else if (fact instanceof Fact.Applied command) {
+            monitor.committed(node, command.index());
+        } else if (fact instanceof Fact.Restored state && state.index() > 0) {
+            monitor.committed(node, state.index());
+        } else if (fact instanceof Fact.Answered answer && answer.index() > 0) {
+            monitor.committed(node, answer.index());
+        }
+    }
+
+    private void count(int node, Fact fact) {
         if (fact instanceof Letter letter && letter.summary instanceof Summary.FromLeader message) {
             if (message.term() > latestTerm || !leaders.containsKey(message.term())) {
                 leaders.put(message.term(), node);
                 latestTerm = Math.max(latestTerm, message.term());
             }
-        } else if (fact instanceof Fact.Applied command) {
-            checkAgreement(node, command);
-            position[node] = command.index();
+
         } else if (fact instanceof Fact.Restored state) {
-            position[node] = state.index();
+
             restores += state.index() > 0 ? 1 : 0;
         } else if (fact instanceof Fact.Answered answer) {
-            checkFresh(node, answer);
+
             lastAnswered = Math.max(lastAnswered, answer.read());
             answers++;
             leaseAnswers += read(answer).step() == 0 ? 1 : 0;
@@ -144,31 +191,44 @@ final class Referee {
     }
 
     private void checkVotersExist(int firstConfig) {
-        for (int i = firstConfig; i < monitor.configs().size(); i++) {
-            if (monitor.configs().get(i).members().stream().anyMatch(voter -> voter > nodes)) {
+        for (int i = firstConfig; i < trusting.configs().size(); i++) {
+            if (trusting.configs().get(i).members().stream().anyMatch(voter -> voter > nodes)) {
                 throw new IllegalArgumentException("the nodes are 1 to " + nodes);
             }
+        }
+    }
+
+    private void checkFirstEntries(int node) {
+        List<Entry> log = trusting.storedAt(node).log();
+        if (!log.isEmpty() && !traits.has(Design.FIRST_ENTRIES)) {
+            throw new IllegalArgumentException("to store entries at the start, declare the design first_entries");
+        } else if (log.stream().anyMatch(entry -> !entry.command().isEmpty())) {
+            throw new IllegalArgumentException("the first entries must be no-ops or configurations, from index 1 on");
         }
     }
 
     // The rules.
 
     private void checkRules(int node, Fact fact, int[] clock) {
-        if (fact instanceof Letter letter) {
-            if (!(letter.summary instanceof Summary.Other)) {
-                monitor.sent(node, letter.receiver, letter.summary);
-            }
-        } else if (fact instanceof Fact.Stored stored) {
-            monitor.stored(node, stored.write());
-        } else if (fact instanceof Fact.Applied command) {
+        tell(monitor, node, fact, isStarting);
+        if (fact instanceof Fact.Applied command) {
             checkCommitted(node, command);
-        } else if (fact instanceof Fact.Restored state && state.index() > 0) {
-            monitor.committed(node, state.index());
+        } else if (fact instanceof Fact.Succeeded success) {
+            checkSuccess(node, success);
         } else if (fact instanceof Fact.Answered answer) {
-            if (answer.index() > 0) {
-                monitor.committed(node, answer.index());
-            }
             checkQuorum(node, answer, clock);
+        }
+    }
+
+    private void checkSuccess(int node, Fact.Succeeded fact) {
+        if (fact.index() > monitor.commitIndex()) {
+            note(CommonRule.SUCCESS_AFTER_COMMIT.broken("n%d %s, which is not committed yet", node, fact));
+            return;
+        }
+        String committed = monitor.committed(node, fact.index());
+        if (!committed.equals(fact.command())) {
+            note(CommonRule.SUCCESS_AFTER_COMMIT.broken(
+                    "n%d %s, where %s is committed", node, fact, committed.isEmpty() ? "no command" : committed));
         }
     }
 
@@ -177,10 +237,10 @@ final class Referee {
         if (!committed.equals(fact.command())) {
             throw CommonRule.APPLIES_COMMITTED.broken(
                     "n%d %s, where %s is committed", node, fact, committed.isEmpty() ? "no command" : committed);
-        } else if (fact.index() <= position[node]) {
-            throw CommonRule.APPLIES_COMMITTED.broken("n%d %s, after index %d", node, fact, position[node]);
+        } else if (fact.index() <= position(node)) {
+            throw CommonRule.APPLIES_COMMITTED.broken("n%d %s, after index %d", node, fact, position(node));
         }
-        for (long index = position[node] + 1; index < fact.index(); index++) {
+        for (long index = position(node) + 1; index < fact.index(); index++) {
             String skipped = monitor.committed(node, index);
             if (!skipped.isEmpty()) {
                 throw CommonRule.APPLIES_COMMITTED.broken(
@@ -209,42 +269,26 @@ final class Referee {
 
     // The harm.
 
-    private void checkAgreement(int node, Fact.Applied fact) {
-        if (!proposed.contains(fact.command())) {
-            throw new IllegalArgumentException("nobody has proposed this command");
+    private Optional<Breach> checkHarm(int node, Fact fact) {
+        if (fact instanceof Fact.Applied command) {
+            return harms.applies(node, command, node == leader());
+        } else if (fact instanceof Fact.Succeeded success) {
+            return harms.succeeds(node, success);
+        } else if (fact instanceof Fact.Refused refusal) {
+            return harms.refuses(refusal.command());
+        } else if (fact instanceof Fact.Restored state) {
+            harms.restores(node, state.index());
+        } else if (fact instanceof Fact.Answered answer) {
+            long visible = read(answer).visible();
+            if (answer.index() < 0 || (answer.index() > newest() && noted.isEmpty())) {
+                // A commit index in place of the state's own would hide a state machine that lags.
+                // After a breach, the library may be to blame for such a state.
+                throw new IllegalArgumentException(
+                        "no state has come to this index; report that of the last command in the state, or 0");
+            }
+            return harms.answers(node, answer, visible);
         }
-        long index = fact.index();
-        String before = applied.get(index);
-        Map.Entry<Long, String> next = applied.higherEntry(position[node]);
-        if (before != null && !before.equals(fact.command())) {
-            note(CommonRule.AGREEMENT.broken(
-                    "%s is lost: it was applied at index %d, where n%d applies %s",
-                    before, index, node, fact.command()));
-        } else if (index <= position[node]) {
-            note(CommonRule.AGREEMENT.broken(
-                    "n%d %s, although its state has come to index %d", node, fact, position[node]));
-        } else if (next != null && next.getKey() < index) {
-            note(CommonRule.AGREEMENT.broken(
-                    "%s is lost: it was applied at index %d, but n%d skips it and %s",
-                    next.getValue(), next.getKey(), node, fact));
-        } else if (before == null && index < newest()) {
-            note(CommonRule.AGREEMENT.broken("n%d %s, which others have passed without it", node, fact));
-        }
-        applied.putIfAbsent(index, fact.command());
-    }
-
-    private void checkFresh(int node, Fact.Answered answer) {
-        long newest = read(answer).newest();
-        if (answer.index() < 0 || (answer.index() > newest() && noted.isEmpty())) {
-            // A commit index in place of the state's own would hide a state machine that lags.
-            // After a breach, the library may be to blame for such a state.
-            throw new IllegalArgumentException(
-                    "no state has come to this index; report that of the last command in the state, or 0");
-        } else if (answer.index() < newest) {
-            note(CommonRule.FRESH_READS.broken(
-                    "r%d is stale: %s was applied at index %d before it began, but n%d reads the state at index %d",
-                    answer.read(), applied.get(newest), newest, node, answer.index()));
-        }
+        return Optional.empty();
     }
 
     // What the run has shown so far.
@@ -260,6 +304,11 @@ final class Referee {
     /** Whether the monitor still follows the run. */
     boolean isMonitoring() {
         return isMonitoring;
+    }
+
+    /** Whether only harm and progress are judged, because the rules do not cover the design. */
+    boolean isOutsideTheRules() {
+        return monitor.equals(trusting);
     }
 
     boolean isHarmed() {
@@ -283,15 +332,19 @@ final class Referee {
 
     /** The index of the last command that any node has applied. */
     long newest() {
-        return applied.isEmpty() ? 0 : applied.lastKey();
+        return Harms.last(applied());
     }
 
     NavigableMap<Long, String> applied() {
-        return applied;
+        return harms.applied();
+    }
+
+    NavigableMap<Long, String> succeeded() {
+        return harms.succeeded();
     }
 
     long position(int node) {
-        return position[node];
+        return harms.position(node);
     }
 
     /** The highest number of a read that was answered. */
@@ -302,6 +355,7 @@ final class Referee {
     /** How often a feature has had an effect; 0 if that does not show. */
     int uses(Traits.Feature feature) {
         return switch (feature) {
+            case REPLIES -> succeeded().size();
             case READS -> answers - leaseAnswers;
             case LEASES -> leaseAnswers;
             case SNAPSHOTS -> restores;

@@ -48,8 +48,7 @@ public record Replayed(Status status, String story, List<String> problems, int m
         List<String> problems = new ArrayList<>();
         run.referee().noted().stream()
                 .filter(noted -> !ignored.contains(noted.rule()))
-                .forEach(noted -> problems.add(
-                        noted.rule().title() + ": " + noted.breach().getMessage()));
+                .forEach(noted -> problems.add(noted.rule().title() + ": " + noted.what()));
         run.crash().ifPresent(crash -> problems.add("Crash: " + crash));
         return problems;
     }

@@ -3,12 +3,14 @@ package dev.quorate.judge;
 import dev.quorate.checker.model.Progress;
 import dev.quorate.judge.Referee.Noted;
 import dev.quorate.judge.adapter.Traits;
+import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,16 +34,23 @@ final class Search {
 
     private static final String UNJUDGED = "runs judged only until an ignored rule was broken";
 
+    private static final String OUTSIDE = "runs judged by harm and progress alone";
     private static final String DOWN = "runs with a minority down";
     private static final String SICK = "runs with a sick minority";
     private static final String IDLE = "idle runs";
 
     /** What shows that a feature has worked. */
     private static final Map<Feature, String> EVIDENCE = new EnumMap<>(Map.of(
-            Feature.READS, "reads answered",
-            Feature.LEASES, "lease reads answered",
-            Feature.SNAPSHOTS, "snapshots restored",
-            Feature.MEMBERSHIP, "membership changes"));
+            Feature.REPLIES,
+            "successes told",
+            Feature.READS,
+            "reads answered",
+            Feature.LEASES,
+            "lease reads answered",
+            Feature.SNAPSHOTS,
+            "snapshots restored",
+            Feature.MEMBERSHIP,
+            "membership changes"));
 
     /** The runs that have failed in the same way. */
     private final class Group {
@@ -58,6 +67,20 @@ final class Search {
         final List<Scenario> whole = new ArrayList<>();
 
         int harmful;
+
+        /** A run in which no other breach comes first shows that this one is a cause. Only such runs are kept then. */
+        void addBreach(JudgedRun run, Noted next) {
+            boolean isCause = noted != null && noted.after().isEmpty();
+            if (isCause && next.after().isPresent()) {
+                runs++;
+                return;
+            } else if (!isCause && next.after().isEmpty()) {
+                shortest.clear();
+            }
+            noted = next;
+            add(run, next.events(), () -> run.scenario(next));
+            keepWhole(run);
+        }
 
         void keepWhole(JudgedRun run) {
             if (harmful < KEPT && Examination.harmOf(noted.rule(), run).isPresent()) {
@@ -89,11 +112,19 @@ final class Search {
     private final Map<String, Group> crashes = new LinkedHashMap<>();
     private final Map<String, Integer> names = new HashMap<>();
     private final Set<Integer> sizes = new TreeSet<>();
+    private final List<String> untested = new ArrayList<>();
     private boolean isExamining;
 
-    Search(Judge settings, Subject subject) {
+    Search(Judge settings, Subject declared) {
         this.settings = settings;
-        this.subject = subject;
+        Set<Feature> features = new HashSet<>(declared.traits().features());
+        if (declared.traits().has(Design.NO_DISK) && features.remove(Feature.RESTARTS)) {
+            untested.add("the judge cannot decide what a node without a disk must survive, so no node was restarted");
+        }
+        if (declared.traits().has(Design.OTHER_QUORUMS)) {
+            untested.add("the rules do not cover quorums that are not majorities");
+        }
+        subject = declared.with(declared.traits().withFeatures(features));
         examination = new Examination(subject, settings);
     }
 
@@ -107,7 +138,7 @@ final class Search {
         } while (!isOver());
         double seconds = seconds();
         isExamining = true;
-        List<String> untested = new ArrayList<>();
+
         EVIDENCE.forEach((feature, evidence) -> {
             if (counts.getOrDefault(evidence, 1L) == 0) {
                 untested.add("the adapter declares %s, but there were no %s".formatted(feature, evidence));
@@ -121,8 +152,10 @@ final class Search {
         }
         List<String> ignored =
                 settings.ignored.stream().map(Rule::title).sorted().toList();
-        List<Judgement.Cause> causes =
-                breaches.values().stream().map(this::examine).toList();
+        List<Judgement.Cause> causes = breaches.values().stream()
+                .map(this::examine)
+                .sorted(Comparator.comparing(cause -> cause.after().isPresent()))
+                .toList();
         return new Judgement(causes, crashes(), untested, ignored, scope(), counts, seconds);
     }
 
@@ -135,6 +168,10 @@ final class Search {
             }
         }
         Stream.of(DOWN, IDLE).filter(runs -> !counts.containsKey(runs)).forEach(leftOut::add);
+        if (counts.containsKey(OUTSIDE)) {
+            leftOut.add("rules other than harm and progress"
+                    + (traits.has(Design.OTHER_QUORUMS) ? "" : " after a change of members"));
+        }
         return new Judgement.Scope(settings.seed, traits.delivery(), List.copyOf(sizes), leftOut);
     }
 
@@ -170,9 +207,7 @@ final class Search {
         count(run);
         for (Noted noted : examination.causes(run)) {
             Group group = breaches.computeIfAbsent(noted.cause(), cause -> new Group());
-            group.noted = noted;
-            group.add(run, noted.events(), () -> run.scenario(noted));
-            group.keepWhole(run);
+            group.addBreach(run, noted);
         }
         run.crash()
                 .ifPresent(crash -> crashes.computeIfAbsent(crash.cause(), cause -> new Group())
@@ -195,6 +230,9 @@ final class Search {
                 counts.merge(evidence, (long) referee.uses(feature), Long::sum);
             }
         });
+        if (referee.isOutsideTheRules()) {
+            counts.merge(OUTSIDE, 1L, Long::sum);
+        }
         sizes.add(run.setup().voters());
         if (run.ending().minority() != 0
                 && Recovery.isMinority(run, run.ending().minority())) {
@@ -227,7 +265,14 @@ final class Search {
                 .map(found -> example(found.what(), found.scenario(), name + "-harm"));
         Example example = example(breach.noted().breach().getMessage(), breach.scenario(), name);
         return new Judgement.Cause(
-                rule, group.noted.trigger(), group.runs, group.firstStep, group.firstSecond, example, harm);
+                rule,
+                group.noted.trigger(),
+                group.runs,
+                group.firstStep,
+                group.firstSecond,
+                example,
+                harm,
+                breach.noted().after());
     }
 
     private List<Judgement.Crash> crashes() {

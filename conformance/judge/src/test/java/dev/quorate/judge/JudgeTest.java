@@ -169,6 +169,28 @@ class JudgeTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"NO_DISK, no node was restarted", "OTHER_QUORUMS, not majorities"})
+    void aDesignThatTheRulesDoNotCoverIsUndecided(Traits.Design design, String why) {
+        Judgement judgement = quick(host -> new SmallRaft(host) {
+                    @Override
+                    public Traits traits() {
+                        return super.traits().withDesign(design);
+                    }
+                })
+                .search();
+        assertEquals(Status.UNDECIDED, judgement.status());
+        assertMentions(why, judgement);
+    }
+
+    @Test
+    @Tag("long")
+    void aConsequenceComesAfterItsCause() {
+        Judgement judgement = quick(ForgetfulVoter::new).steps(60_000).search();
+        assertEquals(List.of("VoteOnDisk", "OneVote"), rules(judgement));
+        assertMentions("then      OneVote", judgement);
+    }
+
     @Test
     void aBrokenRuleComesWithAShortScenarioAndItsHarm() {
         Judgement.Cause cause = thorough(TrustingLeader::new).search().causes().get(0);

@@ -171,6 +171,26 @@ class ProgramTest {
         return judge(steps, "python3", "src/test/resources/progress_bugs.py", EXAMPLE.toString(), name);
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        self.waiting.add(command)   | self.report("Succeeded", index=self.last_index(), command=command) | SuccessAfterCommit
+        self.waiting.add(command)   | self.report("Refused", command=command)                            | FinalRefusals
+        self.waiting.add(command)   | pass                                                               | Progress
+        index=last,                 | index=self.last_index(),                                           | AckInLog
+        """)
+    void aWrongAnswerIsFound(String right, String wrong, String rule) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("raft.py"), Files.readString(EXAMPLE).replace(right, wrong));
+        assertEquals(
+                rule,
+                judge(200_000, "python3", file.toString())
+                        .causes()
+                        .get(0)
+                        .rule()
+                        .title());
+    }
+
     @Test
     @Tag("long")
     void theMistakeInTheReadmeIsFound() throws IOException {

@@ -1,6 +1,7 @@
 package dev.quorate.judge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,8 @@ import dev.quorate.judge.adapter.RaftFacts.StoreSnapshot;
 import dev.quorate.judge.adapter.RaftFacts.StoreTerm;
 import dev.quorate.judge.adapter.RaftFacts.Vote;
 import dev.quorate.judge.adapter.Summary;
+import dev.quorate.judge.adapter.Traits;
+import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.adapter.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,9 +32,15 @@ class RefereeTest {
     private static final Entry A = Entry.of(1, "c1");
     private static final Entry B = Entry.of(1, "c2");
 
-    private final Referee referee = new Referee(new Setup(5, 3, 0));
+    private Referee referee;
 
     RefereeTest() {
+        beginWith();
+    }
+
+    private void beginWith(Design... design) {
+        referee = new Referee(
+                new Setup(5, 3, 0), Traits.of(Traits.Delivery.DATAGRAMS).withDesign(design));
         referee.expect(new Event(Verb.PROPOSE, 1, 1), 1);
         referee.expect(new Event(Verb.PROPOSE, 1, 2), 1);
     }
@@ -131,7 +140,7 @@ class RefereeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 'needs n2, which has acknowledged entry 1 of term 1'", "3, 'only {n3} support that'"})
+    @CsvSource({"2, 'needs n2, which has acknowledged entry 1 of term 1'", "3, 'only {n3} have voted for it'"})
     void aWrongLogAndMissingPromisesAreDifferentCauses(int firstPromiser, String ending) {
         n1LeadsWith(A);
         acknowledges(2, 1, A);
@@ -169,6 +178,163 @@ class RefereeTest {
         acknowledges(3, 2, Entry.of(2, "c2"));
         saw(2, new Fact.Applied(1, "c2"));
         assertBroken("Replicated", "Agreement");
+    }
+
+    /** n2 leads term 2 without the entries of term 1, and applies c2 at index 1. */
+    private void n2Overwrites() {
+        asks(2, 2, 0, 0);
+        votes(3, 2, 2);
+        sends(2, 3, new Heartbeat(2, 0));
+        stores(2, new StoreLog(1, List.of(Entry.of(2, "c2"))));
+        acknowledges(3, 2, Entry.of(2, "c2"));
+        saw(2, new Fact.Applied(1, "c2"));
+    }
+
+    @Test
+    void aSuccessBeforeTheCommitCanBeLost() {
+        n1LeadsWith(A);
+        saw(1, new Fact.Succeeded(1, "c1"));
+        assertBroken("SuccessAfterCommit");
+        n2Overwrites();
+        assertBroken("SuccessAfterCommit", "Durability");
+    }
+
+    @Test
+    void aSuccessForAnotherCommandIsALostWrite() {
+        n1LeadsWith(A);
+        n2Overwrites();
+        saw(2, new Fact.Succeeded(1, "c2"));
+        assertBroken();
+        saw(1, new Fact.Succeeded(1, "c1"));
+        assertBroken("SuccessAfterCommit", "Durability");
+    }
+
+    @Test
+    void aWriteThatOnlyAFollowerLacksIsNotLost() {
+        n1LeadsWith(A);
+        n2Overwrites();
+        saw(2, new Fact.Succeeded(1, "c2"));
+        saw(1, new Fact.Applied(1, "c1"));
+        assertBroken("AppliesCommitted", "Agreement");
+    }
+
+    @Test
+    void aReadSeesASuccessThatNobodyHasApplied() {
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        saw(1, new Fact.Succeeded(1, "c1"));
+        referee.expect(new Event(Verb.LEASE_READ, 1, 3), 9);
+        saw(1, new Fact.Answered(3, 0));
+        assertBroken("FreshReads");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void aRefusedCommandIsNeverApplied(int first) {
+        List<Fact> facts = List.of(new Fact.Refused("c1"), new Fact.Applied(1, "c1"));
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        saw(1, facts.get(first));
+        assertBroken();
+        saw(1, facts.get(1 - first));
+        assertBroken("FinalRefusals");
+    }
+
+    @Test
+    void aFalseAcknowledgementIsToBlameAndNotTheDiskOrTheNextElection() {
+        n1LeadsWith(A);
+        sends(2, 1, new Ack(1, 1));
+        referee.stepEnded(2);
+        saw(1, new Fact.Applied(1, "c1"));
+        saw(1, new Fact.Succeeded(1, "c1"));
+        n2Overwrites();
+        assertBroken("AckInLog", "Durability");
+    }
+
+    @Test
+    void anAcknowledgementJustBeforeItsWriteIsAMatterOfTheDisk() {
+        n1LeadsWith(A);
+        sends(2, 1, new Ack(1, 1));
+        stores(2, new StoreLog(1, List.of(A)));
+        referee.stepEnded(2);
+        assertBroken("AckOnDisk");
+    }
+
+    @Test
+    void aLaterBreachIsMarked() {
+        n1LeadsWith();
+        asks(3, 1, 0, 0);
+        votes(2, 3, 1);
+        assertBroken("VoteOnDisk", "OneVote");
+        assertTrue(referee.noted().get(1).what().endsWith("(perhaps a consequence of VoteOnDisk)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, ''", "2, OwnTerm"})
+    void anOlderEntryIsCommittedIfAllHaveIt(int copies, String broken) {
+        n1LeadsWith(A);
+        asks(1, 2, 1, 1);
+        votes(2, 1, 2);
+        sends(1, 2, new Heartbeat(2, 0));
+        for (int node = 2; node <= copies; node++) {
+            acknowledges(node, 2, A);
+        }
+        saw(1, new Fact.Applied(1, "c1"));
+        assertBroken(broken.isEmpty() ? new String[0] : new String[] {broken});
+    }
+
+    @Test
+    void appliedConfigurationsAreJudgedByHarmFromTheFirstChangeOn() {
+        beginWith(Design.APPLIED_CONFIGURATIONS);
+        Entry change = Entry.config(1, List.of(1, 2, 3, 5));
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        saw(1, new Fact.Applied(1, "c1"));
+        assertFalse(referee.isOutsideTheRules());
+        stores(1, new StoreLog(2, List.of(change)));
+        acknowledges(2, 1, A, change);
+        sends(1, 2, new Heartbeat(1, 2));
+        assertEquals(change.voters(), referee.monitor().config().voters());
+        n2Overwrites();
+        assertBroken("Agreement");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "1, true"})
+    void firstEntriesNeedNoLeaderIfTheyAreDeclared(int term, boolean isSnapshot) {
+        Write first = isSnapshot
+                ? new StoreSnapshot(1, term)
+                : new StoreLog(1, List.of(Entry.config(term, List.of(1, 2, 3))));
+        referee.expect(new Event(Verb.START, 1, 0), 1);
+        assertThrows(IllegalArgumentException.class, () -> stores(1, first));
+        beginWith(Design.FIRST_ENTRIES);
+        referee.expect(new Event(Verb.START, 1, 0), 1);
+        stores(1, first);
+        referee.expect(new Event(Verb.TICK, 1, 0), 2);
+        asks(1, 2, 1, term);
+        votes(2, 1, 2);
+        Write second = new StoreLog(2, List.of(Entry.of(2, "c1")));
+        stores(1, second);
+        stores(2, first);
+        stores(2, second);
+        sends(2, 1, new Ack(2, 2));
+        referee.stepEnded(2);
+        saw(1, new Fact.Applied(2, "c1"));
+        assertBroken();
+    }
+
+    @Test
+    void aNodeWithoutADiskMustStillKeepItsEntries() {
+        beginWith(Design.NO_DISK);
+        sends(1, 2, new RequestVote(1, 0, 0));
+        sends(2, 1, new Vote(1));
+        stores(1, new BufferLog(1, List.of(A)));
+        stores(2, new BufferLog(1, List.of(A)));
+        sends(2, 1, new Ack(1, 1));
+        saw(1, new Fact.Applied(1, "c1"));
+        assertBroken();
+        stores(2, new BufferLog(1, List.of()));
+        assertBroken("KeepsEntries");
     }
 
     @Test
@@ -223,7 +389,7 @@ class RefereeTest {
         assertBroken();
         stores(3, new StoreLog(1, List.of(Entry.noOp(2))));
         stores(3, new StoreLog(1, List.of()));
-        assertBroken("AckOnDisk");
+        assertBroken("KeepsEntries");
     }
 
     @Test
@@ -233,7 +399,8 @@ class RefereeTest {
         referee.expect(new Event(Verb.RESTART, 2, 0), 2);
         stores(2, new Flush(1));
         sends(2, 1, new Ack(1, 1));
-        assertBroken("AckOnDisk");
+        referee.stepEnded(2);
+        assertBroken("AckInLog");
     }
 
     @Test
@@ -251,7 +418,7 @@ class RefereeTest {
     void aFollowerStoresOnlyWhatALeaderHasMade() {
         n1LeadsWith(A, B);
         stores(3, new StoreLog(1, List.of(B)));
-        assertBroken("HasLeader");
+        assertBroken("LogMatching");
     }
 
     @Test

@@ -42,6 +42,16 @@ public interface Host {
     void applied(long index, String command);
 
     /**
+     * The library has told a client that its command has succeeded. Report this from the client's callback, and not from the state machine.
+     *
+     * @param index where the library says that the command is. If it does not say so, let the state machine return the index as its result
+     */
+    void succeeded(long index, String command);
+
+    /** The library has told a client that its command will never be applied. An unknown outcome, such as a timeout, is not reported. */
+    void refused(String command);
+
+    /**
      * The node's state machine has loaded a snapshot, or has found its state on disk after a restart.
      *
      * @param index the index of the last command in that state. Keep it in the state itself, so that a wrong snapshot

@@ -43,14 +43,14 @@ public interface RaftFacts {
     record StoreTerm(long term, int votedFor) implements Write {}
 
     /** From {@code index} on, the log consists of these entries, and all of it is on disk. No entries truncate it. */
-    record StoreLog(long index, List<Entry> entries) implements Write {
+    record StoreLog(long index, List<Entry> entries) implements Write.OfEntries {
         public StoreLog {
             entries = Required.list(entries, "entries");
         }
     }
 
     /** Like {@link StoreLog}, but a crash undoes the change until it is flushed. */
-    record BufferLog(long index, List<Entry> entries) implements Write {
+    record BufferLog(long index, List<Entry> entries) implements Write.OfEntries {
         public BufferLog {
             entries = Required.list(entries, "entries");
         }

@@ -79,7 +79,8 @@ final class JudgeCommand implements Callable<Integer> {
             names = "--without",
             split = ",",
             paramLabel = "FEATURE",
-            description = "Leave out restarts, reads, leases, snapshots, transfers, membership or sick_minority.")
+            description =
+                    "Leave out replies, restarts, reads, leases, snapshots, transfers, membership or sick_minority.")
     private Feature[] without = {};
 
     @Option(names = "--ignore", split = ",", paramLabel = "RULE", description = "Do not report these rules.")

@@ -17,6 +17,7 @@ import dev.quorate.raft.complete.RaftComplete;
 import dev.quorate.raft.complete.RaftReplicatedLog;
 import dev.quorate.raft.complete.RaftTiming;
 import dev.quorate.raft.complete.Role;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -64,7 +65,9 @@ final class RaftCompleteAdapter extends CoreAdapter<Node, Event, Message> {
 
     @Override
     public Traits traits() {
-        return Traits.of(Traits.Delivery.DATAGRAMS, Traits.Feature.values());
+        // The server answers clients, and not the core.
+        return Traits.of(Traits.Delivery.DATAGRAMS)
+                .withFeatures(EnumSet.complementOf(EnumSet.of(Traits.Feature.REPLIES)));
     }
 
     @Override

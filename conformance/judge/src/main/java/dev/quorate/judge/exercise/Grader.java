@@ -58,11 +58,10 @@ public final class Grader {
      * @throws BadInputException if the code waits, or is not deterministic
      */
     public Result grade(ExerciseStage stage) {
-        return grade(stage, stage.steps);
+        return grade(stage, stage.steps, new Hints());
     }
 
-    Result grade(ExerciseStage stage, long steps) {
-        Hints hints = new Hints();
+    Result grade(ExerciseStage stage, long steps, Hints hints) {
         Judge judge = judge(stage, host -> new StudentAdapter(host, type, stage, hints));
         Result result = search(stage, judge.seed(seed).steps(steps));
         if (!result.passed() || hints.doubt().isEmpty()) {
@@ -73,7 +72,7 @@ public final class Grader {
         List<String> report = new ArrayList<>(longer.report());
         if (longer.passed()) {
             add(report, "doubt", hints.doubt().orElseThrow());
-            add(report, "", "Your node counts more than the spec does. No rule was broken, but is it always safe?");
+            add(report, "", "Your node counts more than the paper does. No rule was broken, but is it always safe?");
         }
         return new Result(longer.passed(), result.steps() + longer.steps(), report);
     }
@@ -119,7 +118,7 @@ public final class Grader {
         add(report, label, example.what() + "\nsee " + example.page());
     }
 
-    /** Plays a failure again, and adds how it differs from the spec and what the code prints. */
+    /** Plays a failure again, and adds how it differs from the paper and what the code prints. */
     private void explain(List<String> report, ExerciseStage stage, Path scenario) {
         Hints hints = new Hints();
         ByteArrayOutputStream printed = new ByteArrayOutputStream();

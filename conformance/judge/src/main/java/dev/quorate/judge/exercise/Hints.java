@@ -1,13 +1,16 @@
 package dev.quorate.judge.exercise;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
+import dev.quorate.raft.Entry;
 import dev.quorate.raft.Event;
 import dev.quorate.raft.Message;
 import dev.quorate.raft.Node;
 import dev.quorate.raft.Raft;
 import dev.quorate.raft.Role;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,20 +22,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The steps in which a student's node differs from our own Raft, which takes exactly the steps of {@code Raft.tla}. Both
- * begin each step in the student's state. A difference is never a failure, because there are many correct designs.
+ * The steps in which a student's node departs from Figure 2 of the paper. Our own Raft takes the same step, from the student's
+ * state. Wherever the paper leaves a choice, the student's choice counts as right.
  */
 final class Hints {
-    /** How likely a difference is a mistake, the most likely first. */
-    private enum Weight {
-        /** The node counts a vote, a copy or a commit that the spec does not. Its harm may need a rare schedule. */
-        DOUBT,
-        STATE,
-        /** The node sends other messages, or plans to. */
-        TRAFFIC
-    }
-
-    private record Hint(Weight weight, String text) {}
+    /** @param isDoubt whether the node counts a vote, a copy or a commit too many. That may need a rare schedule to do harm */
+    private record Hint(boolean isDoubt, String text) {}
 
     /** Comparing is slow, and a difference shows long before its harm. So only the first steps are compared. */
     private int stepsLeft = 50_000;
@@ -45,45 +40,122 @@ final class Hints {
             return;
         }
         stepsLeft--;
-        List<Message> sent = letters.stream().map(StudentNode.Sent::message).toList();
+        Raft raft = new Raft(Set.copyOf(nodes));
         Step<Node, Message> spec;
+        Node expected;
         try {
-            spec = new Raft(Set.copyOf(nodes)).step(before, event);
+            spec = raft.step(before, event);
+            expected = withChoices(before, event, after, spec.state())
+                    .withCommitIndex(commitIndex(raft, event, after, spec.state()));
         } catch (RuntimeException e) {
             // The student uses the fields in a way of their own, so the spec has no step here.
             return;
         }
-        if (spec.state().equals(after) && spec.messages().equals(Set.copyOf(sent))) {
-            return;
+        List<Message> sent = letters.stream().map(StudentNode.Sent::message).toList();
+        List<String> theirs = binding(event, sent, spec.messages());
+        List<String> ours = binding(event, spec.messages(), sent);
+        if (!expected.equals(after) || !theirs.equals(ours)) {
+            note(before, event, countsMore(after, expected), fields(after, theirs), fields(expected, ours));
         }
-        Map<String, String> theirs = fields(after, without(sent, spec.messages()));
-        Map<String, String> ours = fields(spec.state(), without(spec.messages(), sent));
+    }
+
+    private void note(Node before, Event event, boolean isDoubt, Map<String, String> theirs, Map<String, String> ours) {
         List<String> names = theirs.keySet().stream()
                 .filter(name -> !theirs.get(name).equals(ours.get(name)))
                 .toList();
-        Weight weight = countsMore(event, after, spec.state())
-                ? Weight.DOUBT
-                : List.of("nextIndex", "messages that differ").containsAll(names) ? Weight.TRAFFIC : Weight.STATE;
-        Object cause = event instanceof Event.Receive receive ? receive.message() : event;
-        found.computeIfAbsent(weight + cause.getClass().getName() + names, key -> {
+        String call = call(event);
+        found.computeIfAbsent(isDoubt + call.substring(0, call.indexOf('(')) + names, key -> {
             String lines = names.stream()
-                    .map(name -> "\n%s: yours %s, the spec's %s".formatted(name, theirs.get(name), ours.get(name)))
+                    .map(name -> "\n%s: yours %s, the paper's %s".formatted(name, theirs.get(name), ours.get(name)))
                     .collect(Collectors.joining());
             return new Hint(
-                    weight, "%s, in term %s, on %s%s".formatted(event.node(), before.currentTerm(), cause, lines));
+                    isDoubt, "%s, in term %s, in %s%s".formatted(event.node(), before.currentTerm(), call, lines));
         });
     }
 
-    private static boolean countsMore(Event event, Node theirs, Node ours) {
+    /** The call of the student's method. */
+    private static String call(Event event) {
+        if (event instanceof Event.Receive receive) {
+            return "handle" + receive.message().toString().replaceFirst("\\[(.*)]", "($1)");
+        } else if (event instanceof Event.ClientRequest request) {
+            return "clientRequest(" + request.command().name() + ")";
+        } else if (event instanceof Event.SendAppendEntries send) {
+            return "sendAppendEntries(" + send.peer() + ")";
+        }
+        return event instanceof Event.Timeout ? "timeout()" : "restart()";
+    }
+
+    /** The student may back off in any way, append no-ops as a leader, and keep votes and copies in other fields. */
+    private static Node withChoices(Node before, Event event, Node theirs, Node spec) {
+        boolean isVote = event instanceof Event.Receive receive
+                && receive.message() instanceof Message.RequestVoteReply reply
+                && reply.granted()
+                && reply.term() == before.currentTerm()
+                && before.role() == Role.CANDIDATE;
+        Node ours = isVote && !before.votesGranted().contains(event.node()) ? spec.withRole(theirs.role()) : spec;
+        boolean hasOtherVotes =
+                ours.role() == Role.CANDIDATE && !ours.votesGranted().containsAll(theirs.votesGranted());
+        Map<NodeId, Integer> matches = theirs.matchIndex().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        match -> Math.min(
+                                match.getValue(), spec.matchIndex().getOrDefault(match.getKey(), match.getValue()))));
+        boolean addsNoOp = theirs.role() == Role.LEADER
+                && theirs.log().size() > ours.log().size()
+                && withoutNoOps(theirs.log()).equals(withoutNoOps(ours.log()));
+        return ours.withVotesGranted(hasOtherVotes ? ours.votesGranted() : theirs.votesGranted())
+                .withNextIndex(theirs.nextIndex())
+                .withMatchIndex(matches)
+                .withLog(addsNoOp ? theirs.log() : ours.log());
+    }
+
+    private static List<Entry> withoutNoOps(List<Entry> log) {
+        return log.stream()
+                .filter(entry -> !entry.command().name().equals(StudentNode.NO_OP))
+                .toList();
+    }
+
+    /** The lawful commit index that is nearest to the student's. It may be on disk, and a leader may wait until its next heartbeat. */
+    private static int commitIndex(Raft raft, Event event, Node theirs, Node spec) {
+        if (event instanceof Event.Restart) {
+            return theirs.commitIndex();
+        } else if (spec.role() != Role.LEADER) {
+            // Read literally, Figure 2 lets an old message lower the index.
+            boolean isDue = event instanceof Event.Receive receive
+                    && receive.message() instanceof Message.AppendEntries m
+                    && !m.entries().isEmpty()
+                    && m.prevLogIndex() + m.entries().size() >= spec.commitIndex();
+            return isDue ? spec.commitIndex() : Math.min(theirs.commitIndex(), spec.commitIndex());
+        }
+        // With each command, our Raft commits all that it can.
+        int possible = raft.step(spec, new Event.ClientRequest(event.node(), new Command(StudentNode.NO_OP)))
+                .state()
+                .commitIndex();
+        Collection<Integer> matches = spec.matchIndex().values();
+        boolean isDue = event instanceof Event.SendAppendEntries && possible == Collections.max(matches);
+        // An entry that every server has is committed, whatever its term (§5.4.2).
+        return isDue ? possible : Math.min(theirs.commitIndex(), Math.max(possible, Collections.min(matches)));
+    }
+
+    /** The messages that only one side has sent, and about which the paper leaves no choice. Refusals and further requests are free. */
+    private static List<String> binding(Event event, Collection<Message> messages, Collection<Message> others) {
+        return messages.stream()
+                .filter(message -> !others.contains(message) && !message.to().equals(event.node()))
+                .filter(message -> (message instanceof Message.RequestVoteReply vote && vote.granted())
+                        || (message instanceof Message.AppendEntriesReply reply && reply.success())
+                        || event instanceof Event.Timeout
+                        || (event instanceof Event.SendAppendEntries && others.isEmpty()))
+                .map(Message::toString)
+                .sorted()
+                .toList();
+    }
+
+    private static boolean countsMore(Node theirs, Node ours) {
         return switch (theirs.role()) {
-            case FOLLOWER -> event instanceof Event.Receive && theirs.commitIndex() > ours.commitIndex();
+            case FOLLOWER -> theirs.commitIndex() > ours.commitIndex();
             case CANDIDATE ->
-                ours.role() == Role.CANDIDATE
-                        && theirs.votesGranted().size()
-                                > Math.max(1, ours.votesGranted().size());
-            case LEADER ->
-                ours.matchIndex().entrySet().stream()
-                        .anyMatch(match -> theirs.matchIndex().getOrDefault(match.getKey(), 0) > match.getValue());
+                theirs.votesGranted().size() > Math.max(1, ours.votesGranted().size());
+            case LEADER -> !theirs.matchIndex().equals(ours.matchIndex());
         };
     }
 
@@ -95,35 +167,23 @@ final class Hints {
         fields.put("log", StudentAdapter.entries(s.log()).toString());
         fields.put("commitIndex", String.valueOf(s.commitIndex()));
         fields.put("votesGranted", new TreeSet<>(s.votesGranted()).toString());
-        fields.put("nextIndex", new TreeMap<>(s.nextIndex()).toString());
         fields.put("matchIndex", new TreeMap<>(s.matchIndex()).toString());
         // The messages to the other peers are much the same.
-        fields.put("messages that differ", sent.isEmpty() ? "none" : sent.get(0) + (sent.size() > 1 ? ", ..." : ""));
+        fields.put("send", sent.isEmpty() ? "no such message" : sent.get(0) + (sent.size() > 1 ? ", ..." : ""));
         return fields;
-    }
-
-    private static List<String> without(Collection<Message> messages, Collection<Message> others) {
-        return messages.stream()
-                .filter(message -> !others.contains(message))
-                .map(Message::toString)
-                .sorted()
-                .toList();
     }
 
     /** The differences that most likely explain a failure. */
     List<String> best() {
         return found.values().stream()
-                .sorted(Comparator.comparing(Hint::weight))
+                .sorted(Comparator.comparing(hint -> !hint.isDoubt()))
                 .limit(2)
                 .map(Hint::text)
                 .toList();
     }
 
-    /** The first step in which a node has counted more than the spec does. */
+    /** The first step in which a node has counted more than the paper does. */
     Optional<String> doubt() {
-        return found.values().stream()
-                .filter(hint -> hint.weight() == Weight.DOUBT)
-                .map(Hint::text)
-                .findFirst();
+        return found.values().stream().filter(Hint::isDoubt).map(Hint::text).findFirst();
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.judge.exercise;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.search.StepLimit;
+import dev.quorate.judge.ShownAsRaft;
 import dev.quorate.judge.adapter.Adapter;
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Host;
@@ -23,7 +24,7 @@ import java.util.Optional;
  * Gives a student's node its timers, its disk and its state machine, and tells the judge what it does. The term, the
  * vote and the log count as stored after each call, so a restart that forgets them shows as a write.
  */
-final class StudentAdapter implements Adapter {
+final class StudentAdapter implements Adapter, ShownAsRaft {
     /**
      * A log grows freely to this length, and then by one command in {@link #TICKS_PER_COMMAND} ticks. So even a leader
      * that repairs one entry with each heartbeat has enough time when the faults end.
@@ -61,6 +62,16 @@ final class StudentAdapter implements Adapter {
         }
         state = node.state();
         resetTimer();
+    }
+
+    @Override
+    public Node state() {
+        return state;
+    }
+
+    @Override
+    public Optional<Message> message(Object letter) {
+        return letter instanceof Sent sent ? Optional.of(sent.message()) : Optional.empty();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Traits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,11 @@ public record Config(List<Integer> voters, List<Integer> outgoing) {
     /** The nodes from 1 to {@code count}. */
     public static Config of(int count) {
         return new Config(IntStream.rangeClosed(1, count).boxed().toList(), List.of());
+    }
+
+    /** The configuration that an entry brings in, if any. */
+    static Optional<Config> in(Entry entry) {
+        return entry.voters().isEmpty() ? Optional.empty() : Optional.of(new Config(entry.voters(), entry.outgoing()));
     }
 
     /** Whether the nodes with this property include a quorum. */

@@ -72,6 +72,10 @@ final class Log {
         return index >= 0 && index <= length && prefix(index).last.term() == term;
     }
 
+    boolean has(long index, Entry entry) {
+        return index <= length && prefix(index).last.equals(entry);
+    }
+
     /** The longest log that both begin with. */
     Log shared(Log other) {
         Log mine = prefix(other.length);

@@ -2,6 +2,7 @@ package dev.quorate.judge.rules;
 
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Summary;
+import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Write;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,20 +28,33 @@ public interface Monitor {
      *
      * @param notes receives the breaches after which the monitor can go on
      */
-    static Monitor of(Config initial, Consumer<Breach> notes) {
-        return new RaftMonitor(new RaftRules(initial), notes);
+    static Monitor of(Config initial, Traits traits, Consumer<Breach> notes) {
+        return new RaftMonitor(new RaftRules(initial), !traits.has(Traits.Design.NO_DISK), notes);
+    }
+
+    /** A monitor that believes the nodes, and never finds a breach. */
+    static Monitor trusting(Config initial) {
+        return new TrustingMonitor(initial);
     }
 
     void sent(int from, int to, Summary message);
 
-    /** A write shows in {@link #storedAt} even if it breaks a rule, and after any breach: the harm needs its picture. */
+    /** A write while the node starts for the first time; see {@link Traits.Design#FIRST_ENTRIES}. */
+    void storedAtStart(int node, Write write);
+
     void stored(int node, Write write);
+
+    /** A node has reported all facts of a step. This only notes a breach, and may follow one that was thrown. */
+    void stepEnded(int node);
 
     /** A node has lost what was not on its disk. */
     void restarted(int node);
 
     /** The command at an index that a node treats as committed; empty for another kind of entry. */
     String committed(int node, long index);
+
+    /** The highest index that counts as committed. No node may know it yet. */
+    long commitIndex();
 
     /** The configuration that is committed. */
     Config config();

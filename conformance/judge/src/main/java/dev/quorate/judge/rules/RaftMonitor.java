@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,9 +34,10 @@ import java.util.stream.Stream;
  */
 final class RaftMonitor implements Monitor {
     private static final int ANYBODY = 0;
+    private static final String NOT_ON_DISK = "n%d acknowledges %s before it is on disk";
 
     /** What is known of one node. */
-    private static final class Node {
+    private static final class Node extends StoredState {
         final int id;
 
         /** The end of its log in each term in which it has asked for votes. */
@@ -44,12 +46,14 @@ final class RaftMonitor implements Monitor {
         /** For each term, whom it has promised its support without knowing that candidate's log. */
         final Map<Long, Integer> promises = new HashMap<>();
 
-        /** Its latest vote or promise, and what its disk says. */
+        /** Its latest vote or promise. */
         RaftFacts.StoreTerm given = new RaftFacts.StoreTerm(0, ANYBODY);
 
-        RaftFacts.StoreTerm stored = given;
-        Log log;
-        Log disk;
+        /** What it has acknowledged in this step without having it. It may still write it. */
+        Optional<Log> unwritten = Optional.empty();
+
+        /** The breach by which it may lack entries that it has acknowledged. */
+        Optional<Breach> lapse = Optional.empty();
 
         /** The latest term that it has led, and the latest one in which it has acknowledged a leader. */
         long led;
@@ -57,9 +61,8 @@ final class RaftMonitor implements Monitor {
         long followed;
 
         Node(int id, Log empty) {
+            super(empty);
             this.id = id;
-            log = empty;
-            disk = empty;
         }
 
         boolean hasPromised(int candidate, long term) {
@@ -69,6 +72,7 @@ final class RaftMonitor implements Monitor {
     }
 
     private final RaftRules rules;
+    private final boolean hasDisks;
     private final Consumer<Breach> notes;
     private final List<Node> nodes;
     private final List<Config> configs = new ArrayList<>();
@@ -80,12 +84,17 @@ final class RaftMonitor implements Monitor {
 
     private Breach early;
 
-    RaftMonitor(RaftRules rules, Consumer<Breach> notes) {
+    /** The entries that no leader has made. They take the place of the empty log of the rules. */
+    private Log firstEntries;
+
+    RaftMonitor(RaftRules rules, boolean hasDisks, Consumer<Breach> notes) {
+        this.hasDisks = hasDisks;
         this.rules = rules;
         this.notes = notes;
         nodes = IntStream.rangeClosed(1, Traits.MAX_NODES)
                 .mapToObj(id -> new Node(id, rules.empty))
                 .toList();
+        firstEntries = rules.empty;
         committed = rules.empty;
         declared = committed;
         config = rules.latest(committed);
@@ -138,36 +147,69 @@ final class RaftMonitor implements Monitor {
     }
 
     @Override
+    public void storedAtStart(int node, Write write) {
+        Node n = node(node);
+        n.takeFirst(write);
+        n.disk = hasDisks ? n.disk : n.log;
+        if (n.log.startsWith(firstEntries)) {
+            firstEntries = n.log;
+            committed = n.log;
+            declared = n.log;
+        } else if (!firstEntries.startsWith(n.log)) {
+            throw new IllegalArgumentException("another node has other first entries");
+        }
+    }
+
+    @Override
     public void stored(int node, Write write) {
         Node n = node(node);
-        if (write instanceof RaftFacts.StoreTerm w) {
-            if (w.votedFor() < 0 || w.votedFor() > Traits.MAX_NODES) {
-                throw new IllegalArgumentException("votedFor is the number of a node, or 0");
-            }
-            n.stored = w;
+        Log before = n.disk;
+        if (write instanceof Write.OfEntries w) {
+            explain(n, w.index(), w.entries());
+        }
+        // Unless a rule is broken, a snapshot stands for committed entries.
+        n.take(write, Stream.concat(Stream.of(committed), nodes.stream().map(other -> other.log)));
+        n.disk = hasDisks ? n.disk : n.log;
+        if (write instanceof RaftFacts.StoreTerm) {
             checkVoteOnDisk(n, "n%d has voted in term %d, but then stores term %d and %s");
             return;
-        } else if (write instanceof RaftFacts.StoreLog w) {
-            try {
-                write(n, w.index(), w.entries());
-            } finally {
-                n.disk = n.log;
-            }
-        } else if (write instanceof RaftFacts.BufferLog w) {
-            write(n, w.index(), w.entries());
-        } else if (write instanceof RaftFacts.Flush w) {
-            Log flushed = n.log.prefix(w.index());
-            n.disk = n.disk.startsWith(flushed) && n.log.startsWith(n.disk) ? n.disk : flushed;
         } else if (write instanceof RaftFacts.StoreSnapshot w) {
-            Log snapshot = endingWith(w.lastIndex(), w.lastTerm());
-            n.log = n.log.onTopOf(snapshot);
-            n.disk = n.disk.onTopOf(snapshot);
             checkSnapshot(n, w.lastIndex(), w.lastTerm());
-        } else {
-            throw new IllegalArgumentException("Raft has no such write");
         }
-        checkAckOnDisk(n, "n%d has acknowledged %s, but then drops it, or an entry before it, from its disk");
+        Log owed = rules.mustHold(n.id, Long.MAX_VALUE);
+        if (before.startsWith(owed) && !n.disk.startsWith(owed)) {
+            noteLapse(
+                    n,
+                    RaftRule.KEEPS_ENTRIES.broken(
+                            "n%d has acknowledged %s, but then drops it, or an entry before it", n.id, owed));
+        }
         countOwnCopy(n);
+    }
+
+    @Override
+    public void stepEnded(int node) {
+        Node n = node(node);
+        n.unwritten.ifPresent(claimed -> {
+            if (!n.log.startsWith(claimed)) {
+                Log first = claimed.prefix(n.log.shared(claimed).length() + 1L);
+                Object own = n.log.length() < first.length()
+                        ? "nothing"
+                        : n.log.prefix(first.length()).last();
+                noteLapse(
+                        n,
+                        RaftRule.ACK_IN_LOG.broken(
+                                "n%d acknowledges index %d, but has %s at index %d, where its leader has %s",
+                                n.id, claimed.length(), own, first.length(), first.last()));
+            } else if (hasDisks) {
+                noteLapse(n, RaftRule.ACK_ON_DISK.broken(NOT_ON_DISK, n.id, claimed));
+            }
+        });
+        n.unwritten = Optional.empty();
+    }
+
+    private void noteLapse(Node n, Breach breach) {
+        n.lapse = n.lapse.or(() -> Optional.of(breach));
+        notes.accept(breach);
     }
 
     @Override
@@ -180,6 +222,7 @@ final class RaftMonitor implements Monitor {
     private void vote(Node n, int candidate, long term) {
         Position claim = candidate == ANYBODY ? null : node(candidate).claims.get(term);
         if (claim != null) {
+            stopAfterLapse(n, term, claim);
             rules.vote(n.id, candidate, term, claim);
         } else {
             // The step of the rules has to wait until the leader and its log are known.
@@ -191,6 +234,15 @@ final class RaftMonitor implements Monitor {
         gives(n, candidate, term);
     }
 
+    /** A vote is lawful if it fits the log that the node really has. The rules cannot go on then, but the earlier breach is to blame. */
+    private void stopAfterLapse(Node voter, long term, Position last) {
+        if (voter.lapse.isPresent()
+                && !rules.isUpToDate(last, voter.id, term)
+                && last.reaches(Position.end(voter.log))) {
+            throw voter.lapse.get();
+        }
+    }
+
     private void gives(Node n, int candidate, long term) {
         if (term > n.given.term()) {
             n.given = new RaftFacts.StoreTerm(term, candidate);
@@ -200,7 +252,7 @@ final class RaftMonitor implements Monitor {
 
     private void checkVoteOnDisk(Node n, String pattern) {
         boolean isSame = n.given.votedFor() == ANYBODY || n.given.votedFor() == n.stored.votedFor();
-        if (n.stored.term() < n.given.term() || (n.stored.term() == n.given.term() && !isSame)) {
+        if (hasDisks && (n.stored.term() < n.given.term() || (n.stored.term() == n.given.term() && !isSame))) {
             String vote = n.stored.votedFor() == 0 ? "no vote" : "a vote for n" + n.stored.votedFor();
             notes.accept(RaftRule.VOTE_ON_DISK.broken(pattern, n.id, n.given.term(), n.stored.term(), vote));
         }
@@ -243,6 +295,7 @@ final class RaftMonitor implements Monitor {
 
     private boolean voteIfAllowed(Node voter, Node candidate, long term, Log log) {
         Position last = Position.end(log);
+        stopAfterLapse(voter, term, last);
         boolean isAllowed =
                 rules.otherVote(voter.id, candidate.id, term).isEmpty() && rules.isUpToDate(last, voter.id, term);
         if (isAllowed) {
@@ -255,8 +308,14 @@ final class RaftMonitor implements Monitor {
     private Log campaignLog(Node n, long term) {
         Position last = n.claims.getOrDefault(term, Position.end(n.log));
         Leader maker = rules.leaders.get(last.term());
-        if (last.index() == 0) {
-            return rules.empty;
+        if (last.index() == 0 || last.equals(Position.end(firstEntries))) {
+            if (last.index() < firstEntries.length()
+                    || firstEntries.last().term() >= term
+                    || !rules.latest(firstEntries).equals(configs.get(0))) {
+                throw new IllegalArgumentException(
+                        "a leader must have the first entries and a later term, and their voters must be those of the start");
+            }
+            return firstEntries;
         } else if (maker == null || !maker.log.has(last.index(), last.term())) {
             throw RaftRule.HAS_LEADER.broken("n%d leads term %d with %s, which no leader has made", n.id, term, last);
         }
@@ -265,33 +324,37 @@ final class RaftMonitor implements Monitor {
 
     // Replication
 
-    private void write(Node n, long first, List<Entry> entries) {
-        Log written = n.log.replacing(first, entries);
-        try {
-            explain(n, written, first, entries);
-        } finally {
-            n.log = written;
-        }
-    }
-
     /** Each entry that a node writes comes from a leader, or shows that the node leads. */
-    private void explain(Node n, Log written, long first, List<Entry> entries) {
+    private void explain(Node n, long first, List<Entry> entries) {
+        Log before = n.log;
+        Log written = before.replacing(first, entries);
         for (int k = 0; k < entries.size(); k++) {
             Entry entry = entries.get(k);
             long index = first + k;
-            Leader maker = rules.leaders.get(checkTerm(entry.term()));
-            if (maker != null
-                    && index <= maker.log.length()
-                    && maker.log.prefix(index).last().equals(entry)) {
+            Leader maker = rules.leaders.get(entry.term());
+            if (firstEntries.has(index, entry) || (maker != null && maker.log.has(index, entry))) {
                 continue;
-            } else if (maker != null && maker.node != n.id && !n.claims.containsKey(entry.term())) {
-                throw RaftRule.HAS_LEADER.broken(
+            } else if (isCopy(n, entry, maker)) {
+                throw RaftRule.LOG_MATCHING.broken(
                         "n%d stores %s at index %d, where the leader of that term has no such entry",
                         n.id, entry, index);
             }
             n.log = written.prefix(index - 1);
             shows(lead(n, entry.term()), index, List.of(entry));
         }
+        n.log = before;
+    }
+
+    /** Whether a node has an entry from another one, and has not made it as a second leader of its term. */
+    private boolean isCopy(Node n, Entry entry, Leader maker) {
+        if (maker == null) {
+            return firstEntries.after(0).contains(entry);
+        }
+        boolean isKnownCommand =
+                !entry.command().isEmpty() && maker.log.after(0).contains(entry);
+        return maker.node == n.id
+                ? isKnownCommand && n.stored.term() > entry.term()
+                : isKnownCommand || !n.claims.containsKey(entry.term());
     }
 
     /** A leader shows that it has these entries, from an index on. Those beyond its known log are new. */
@@ -331,8 +394,12 @@ final class RaftMonitor implements Monitor {
         if (leader == null || index > leader.log.length()) {
             // Every leader has the committed entries, so such an answer misleads nobody.
             if (index > committed.length()) {
-                throw RaftRule.HAS_LEADER.broken(
-                        "n%d acknowledges index %d in term %d, but no leader of that term has it", n.id, index, term);
+                throw leader == null
+                        ? RaftRule.HAS_LEADER.broken(
+                                "n%d acknowledges index %d in term %d, which has no leader", n.id, index, term)
+                        : RaftRule.ACK_IN_LOG.broken(
+                                "n%d acknowledges index %d, but the log of its leader ends at index %d",
+                                n.id, index, leader.log.length());
             }
             return;
         }
@@ -344,7 +411,7 @@ final class RaftMonitor implements Monitor {
                         n.id, n.given.term(), index, term);
             }
             rules.acknowledge(n.id, leader, (int) index);
-            checkAckOnDisk(n, "n%d acknowledges %s, but its disk lacks it, or has other entries before it");
+            checkAck(n, leader, index);
             commit(leader);
         }
     }
@@ -357,10 +424,16 @@ final class RaftMonitor implements Monitor {
         }
     }
 
-    private void checkAckOnDisk(Node n, String pattern) {
+    private void checkAck(Node n, Leader leader, long index) {
+        // An answer that has waited for a slow disk may name entries which a later leader has replaced.
+        Log claimed = rules.leaders.tailMap(leader.term, false).values().stream()
+                .map(later -> later.initial)
+                .reduce(leader.log.prefix(index), Log::shared);
         Log owed = rules.mustHold(n.id, Long.MAX_VALUE);
-        if (!n.disk.startsWith(owed)) {
-            notes.accept(RaftRule.ACK_ON_DISK.broken(pattern, n.id, owed));
+        if (!n.log.startsWith(claimed)) {
+            n.unwritten = Optional.of(claimed);
+        } else if (!n.disk.startsWith(owed) && claimed.startsWith(owed)) {
+            noteLapse(n, RaftRule.ACK_ON_DISK.broken(NOT_ON_DISK, n.id, owed));
         }
     }
 
@@ -405,20 +478,21 @@ final class RaftMonitor implements Monitor {
                 throw breach;
             }
             early = breach;
-            notes.accept(breach);
+            if (!isEverywhere(leader, index)) {
+                notes.accept(breach);
+            }
             declare(leader.log.prefix(index));
             return;
         }
         throw RaftRule.REPLICATED.broken("n%d treats index %d as committed, but follows no leader", n.id, index);
     }
 
-    /** The entries that a snapshot stands for. Unless a rule is broken, they are committed. */
-    private Log endingWith(long index, long term) {
-        return Stream.concat(Stream.of(committed), nodes.stream().map(n -> n.log))
-                .filter(log -> log.has(index, term))
-                .findFirst()
-                .orElse(rules.empty)
-                .prefix(index);
+    /** The paper lets a leader commit an older entry that every server has (§5.4.2). No later leader can lack it. */
+    private boolean isEverywhere(Leader leader, long index) {
+        return configs.size() == 1
+                && config.voters().stream()
+                        .allMatch(voter ->
+                                leader.acked[voter] >= index && node(voter).disk.startsWith(leader.log.prefix(index)));
     }
 
     private void checkSnapshot(Node n, long index, long term) {
@@ -438,6 +512,11 @@ final class RaftMonitor implements Monitor {
     }
 
     @Override
+    public long commitIndex() {
+        return declared.length();
+    }
+
+    @Override
     public Config config() {
         return config;
     }
@@ -454,7 +533,6 @@ final class RaftMonitor implements Monitor {
 
     @Override
     public Stored storedAt(int node) {
-        Node n = node(node);
-        return new Stored(n.stored.term(), n.stored.votedFor(), n.log.after(0));
+        return node(node).view();
     }
 }

@@ -73,7 +73,7 @@ class RaftRules {
 
     /** The configuration in force at the end of a log. */
     Config latest(Log log) {
-        return configIn(changed(log).last()).orElse(initialConfig);
+        return Config.in(changed(log).last()).orElse(initialConfig);
     }
 
     /** The log up to the entry that brought in its latest configuration. Later entries may repeat that one. */
@@ -85,18 +85,14 @@ class RaftRules {
             prefix = prefix.append(entry);
             if (isChange(entry, config)) {
                 change = prefix;
-                config = configIn(entry).orElseThrow();
+                config = Config.in(entry).orElseThrow();
             }
         }
         return change;
     }
 
-    private static Optional<Config> configIn(Entry entry) {
-        return entry.voters().isEmpty() ? Optional.empty() : Optional.of(new Config(entry.voters(), entry.outgoing()));
-    }
-
     private static boolean isChange(Entry entry, Config config) {
-        return configIn(entry).filter(next -> !next.equals(config)).isPresent();
+        return Config.in(entry).filter(next -> !next.equals(config)).isPresent();
     }
 
     /** The log up to the last entry that node n must hold in term t. All others that it must hold come before. */
@@ -171,9 +167,14 @@ class RaftRules {
         } else if (log.last().term() >= t) {
             throw RaftRule.OLDER_ENTRIES.broken("n%d begins to lead term %d with %s", c, t, log);
         } else if (!isElected(c, t, log)) {
+            boolean hasOtherLog =
+                    votesIn(t).stream().anyMatch(v -> v.candidate == c && !v.last.equals(Position.end(log)));
             throw RaftRule.ELECTED.broken(
-                    "n%d leads term %d with a log that ends with %s, but of %s only %s support that",
-                    c, t, log, latest(log), Entry.names(voters(c, t, log)));
+                    "n%d leads term %d, but of %s only %s have voted for it" + (hasOtherLog ? " with this log" : ""),
+                    c,
+                    t,
+                    latest(log),
+                    Entry.names(voters(c, t, log)));
         }
         Leader leader = new Leader(c, t, log);
         leader.config = latest(log);
@@ -187,7 +188,7 @@ class RaftRules {
 
     void extend(Leader leader, Entry entry) {
         if (isChange(entry, leader.config)) {
-            reconfigure(leader, configIn(entry).orElseThrow());
+            reconfigure(leader, Config.in(entry).orElseThrow());
         }
         leader.log = leader.log.append(entry);
     }

@@ -42,11 +42,13 @@ class ExerciseTest {
         return String.join("\n", result.report());
     }
 
-    /** The code passes without a doubt. */
+    /** The code passes, and none of its steps would get a hint. */
     private void assertPasses(Variant variant, long steps, ExerciseStage... stages) throws IOException {
         Grader grader = grader(variant);
         for (ExerciseStage stage : stages) {
-            assertEquals(List.of(), grader.grade(stage, steps).report(), stage.name());
+            Hints hints = new Hints();
+            assertEquals(List.of(), grader.grade(stage, steps, hints).report(), stage.name());
+            assertEquals(List.of(), hints.best(), stage.name());
         }
     }
 
@@ -109,7 +111,10 @@ class ExerciseTest {
         Path page = folder.resolve("failures/own-term.html");
         assertTrue(failure.contains("Figure 8") && failure.contains("see " + page), failure);
         assertTrue(failure.contains("commitIndex: yours"), failure);
-        assertTrue(Files.readString(page).contains("Breaks OwnTerm"));
+        String data = Files.readString(page).replaceFirst("(?s).*id=\"data\">(.*?)</script>.*", "$1");
+        List.of("Breaks OwnTerm", "AppendEntriesReply", "nextIndex")
+                .forEach(word -> assertTrue(data.contains(word), word));
+        List.of("Ack", "lastApplied", "Heartbeat").forEach(word -> assertFalse(data.contains(word), word));
     }
 
     @Tag("full")
@@ -117,7 +122,7 @@ class ExerciseTest {
     void aHarmlessDoubtMakesTheSearchLongerAndDoesNotFail() throws IOException {
         Variant variant = Variant.of("counts a ghost", "votesGranted.add(id);", "$0 votesGranted.add(\"ghost\");")
                 .and("isMajority(votesGranted.size())", "isMajority(votesGranted.size() - 1)");
-        Grader.Result result = grader(variant).grade(ELECTIONS, 2_000);
+        Grader.Result result = grader(variant).grade(ELECTIONS, 2_000, new Hints());
         assertTrue(result.passed() && result.steps() > 20_000, result.toString());
         assertTrue(result.report().get(0).startsWith("doubt"), result.toString());
     }
@@ -141,6 +146,6 @@ class ExerciseTest {
     @ParameterizedTest
     @MethodSource("harmful")
     void aMistakeIsFoundInItsStage(Mistake mistake) throws IOException {
-        failure(mistake.stage(), mistake.variant());
+        System.out.println("HINT " + mistake + "\n" + failure(mistake.stage(), mistake.variant()));
     }
 }

@@ -73,6 +73,10 @@ record Variant(String name, List<Patch> patches) {
                     "votes are in a field of its own",
                     "extends Node {",
                     "$0 java.util.Set<String> votesGranted = new java.util.HashSet<>();"),
+            of(
+                    "commits an old entry that all have",
+                    OWN_TERM,
+                    "(termAt(match) == currentTerm || copies > peers.size()) &&"),
             DECREMENT.and(ONE_ENTRY),
             PAPER);
 
@@ -87,6 +91,7 @@ record Variant(String name, List<Patch> patches) {
             mistake(ELECTIONS, "refuses an equal log", "m.lastLogIndex() >=", "m.lastLogIndex() >"),
             mistake(SAFETY, "a heartbeat clears the vote", "int index = m.prevLogIndex();", "votedFor = null; $0"),
             mistake(REPLICATION, "an old message truncates", CONFLICT, "true"),
+            mistake(REPLICATION, "appends an entry twice", "if (index > lastLogIndex()) {", "if (true) {"),
             mistake(REPLICATION, "two copies commit", "isMajority(copies)", "copies >= 2"),
             mistake(SAFETY, "keeps its vote in a new term", "votedFor = null;", ""),
             mistake(SAFETY, "votes for any log", "&& isUpToDate", ""),

@@ -250,6 +250,6 @@ final class RaftMirror implements Mirror<RaftRules> {
 
     @Override
     public Monitor monitor(RaftRules rules) {
-        return new RaftMonitor(rules, breach -> {});
+        return new RaftMonitor(rules, true, breach -> {});
     }
 }

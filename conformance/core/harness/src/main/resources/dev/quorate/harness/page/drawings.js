@@ -189,7 +189,7 @@ const drawJudged = s => ({
     leads: s.leads,
     facts: [["term", text(s.term)], ...unless(isNone(s.votedFor), "vote", s.votedFor),
         ...unless(isEmpty(s.applied), "applied", (s.applied.length > 3 ? ["…", ...s.applied.slice(-2)] : s.applied).join(" ")),
-        ...unless(isNone(s.answered), "read", s.answered)],
+        ...unless(isNone(s.answered), "told", s.answered)],
     log: s.log.map((entry, i) => {
         const [, at, content] = /^(-?\d+):(.*)/s.exec(entry);
         const isCommand = /^c\d+$/.test(content);
