@@ -137,6 +137,7 @@ final class Examination {
     private Subject narrowed(Rule rule, Scenario scenario) {
         Set<Feature> features = new HashSet<>(rule.kind() == Rule.Kind.DISK ? Set.of(Feature.RESTARTS) : Set.of());
         scenario.lines().forEach(line -> line.verb().feature().ifPresent(features::add));
+        features.add(Feature.REPLIES);
         Traits all = subject.traits();
         features.retainAll(all.features());
         return subject.with(all.withFeatures(features));

@@ -3,7 +3,9 @@ package dev.quorate.judge;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -15,9 +17,10 @@ final class Harms {
     private final Set<String> proposed = new HashSet<>();
     private final Set<String> refused = new HashSet<>();
 
-    // For each index, the first command that was applied there, and the first that has succeeded.
+    private final List<Fact.Succeeded> succeeded = new ArrayList<>();
+
+    /** The command at each index. If replicas diverge, the latest leader counts. */
     private final NavigableMap<Long, String> applied = new TreeMap<>();
-    private final NavigableMap<Long, String> succeeded = new TreeMap<>();
 
     /** For each node, the index of the last command in its state machine. */
     private final long[] position = new long[Traits.MAX_NODES + 1];
@@ -36,22 +39,34 @@ final class Harms {
         position[node] = index;
     }
 
-    /** @param leads whether it is the latest leader. If only another node lacks a command, the cluster still has it */
+    /** @param leads whether it is the latest leader */
     Optional<Breach> applies(int node, Fact.Applied fact, boolean leads) {
         checkProposed(fact.command());
-        Optional<Breach> harm = loss(node, fact).filter(any -> leads).or(() -> divergence(node, fact));
+        Optional<Breach> harm = divergence(node, fact);
+        if (leads && position[node] < fact.index()) {
+            applied.subMap(position[node], false, fact.index(), true).clear();
+        }
         applied.putIfAbsent(fact.index(), fact.command());
         position[node] = fact.index();
         return harm.or(() -> falseRefusal(fact.command()));
     }
 
-    private Optional<Breach> loss(int node, Fact.Applied fact) {
-        return Optional.ofNullable(succeeded.higherEntry(position[node]))
-                .filter(next ->
-                        next.getKey() <= fact.index() && !next.getValue().equals(fact.command()))
-                .map(next -> CommonRule.DURABILITY.broken(
-                        "%s is lost: it has succeeded at index %d, but the leader n%d lacks it, and %s",
-                        next.getValue(), next.getKey(), node, fact));
+    /** A success that the latest leader has passed without applying it. If only another node lacks it, the cluster still has it. */
+    Optional<Breach> loss(int leader) {
+        return succeeded.stream()
+                .filter(told ->
+                        told.index() <= position[leader] && !told.command().equals(applied.get(told.index())))
+                .findFirst()
+                .map(told -> applied.containsValue(told.command())
+                        ? CommonRule.SUCCESS_AFTER_COMMIT.broken(
+                                "%s has succeeded at index %d, but is applied at another one",
+                                told.command(), told.index())
+                        : CommonRule.DURABILITY.broken(
+                                "%s is lost: it has succeeded at index %d, where the leader n%d has applied %s",
+                                told.command(),
+                                told.index(),
+                                leader,
+                                applied.getOrDefault(told.index(), "no command")));
     }
 
     private Optional<Breach> divergence(int node, Fact.Applied fact) {
@@ -65,7 +80,7 @@ final class Harms {
         } else if (next != null && next.getKey() < index) {
             return diverge(
                     "%s was applied at index %d, but n%d skips it and %s", next.getValue(), next.getKey(), node, fact);
-        } else if (before == null && index < last(applied)) {
+        } else if (before == null && index < newest()) {
             return diverge("n%d %s, which others have passed without it", node, fact);
         }
         return Optional.empty();
@@ -75,14 +90,9 @@ final class Harms {
         return Optional.of(CommonRule.AGREEMENT.broken("replicas diverge: " + pattern, values));
     }
 
-    Optional<Breach> succeeds(int node, Fact.Succeeded fact) {
+    void succeeds(Fact.Succeeded fact) {
         checkProposed(fact.command());
-        succeeded.putIfAbsent(fact.index(), fact.command());
-        return fact.index() <= last(applied) && !applied.containsValue(fact.command())
-                ? Optional.of(CommonRule.DURABILITY.broken(
-                        "%s is lost: n%d %s, but %s was applied there",
-                        fact.command(), node, fact, applied.getOrDefault(fact.index(), "no command")))
-                : Optional.empty();
+        succeeded.add(fact);
     }
 
     Optional<Breach> refuses(String command) {
@@ -100,7 +110,7 @@ final class Harms {
 
     /** The index up to which a read that begins now must see the commands. */
     long visible() {
-        return Math.max(last(applied), last(succeeded));
+        return succeeded.stream().mapToLong(Fact.Succeeded::index).reduce(newest(), Math::max);
     }
 
     /** @param visible what {@link #visible} was when the read began */
@@ -108,23 +118,22 @@ final class Harms {
         if (answer.index() >= visible) {
             return Optional.empty();
         }
-        String missed = applied.containsKey(visible)
-                ? applied.get(visible) + " was applied"
-                : succeeded.get(visible) + " had succeeded";
+        String missed =
+                applied.containsKey(visible) ? applied.get(visible) + " was applied" : "a command had succeeded";
         return Optional.of(CommonRule.FRESH_READS.broken(
                 "r%d is stale: %s at index %d before it began, but n%d reads the state at index %d",
                 answer.read(), missed, visible, node, answer.index()));
     }
 
-    static long last(NavigableMap<Long, String> commands) {
-        return commands.isEmpty() ? 0 : commands.lastKey();
+    long newest() {
+        return applied.isEmpty() ? 0 : applied.lastKey();
     }
 
     NavigableMap<Long, String> applied() {
         return applied;
     }
 
-    NavigableMap<Long, String> succeeded() {
+    List<Fact.Succeeded> succeeded() {
         return succeeded;
     }
 

@@ -293,7 +293,7 @@ final class Recovery {
 
     private boolean lacksReply() {
         return run.traits().has(Feature.REPLIES)
-                && referee.succeeded().values().stream().noneMatch(this::isNew);
+                && referee.succeeded().stream().noneMatch(told -> isNew(told.command()));
     }
 
     private boolean lacksRead() {

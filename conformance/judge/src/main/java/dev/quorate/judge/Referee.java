@@ -63,6 +63,7 @@ final class Referee {
     private boolean isHarmed;
 
     private boolean isStarting;
+    private boolean mayHaveLost;
     private final Map<Integer, Read> reads = new HashMap<>();
 
     private final Map<Long, Integer> leaders = new HashMap<>();
@@ -93,10 +94,11 @@ final class Referee {
         note(breach, cause == null ? Verb.START.word() : cause.kind());
     }
 
-    /** Keeps the first breach of each rule, and the first harm. */
+    /** Keeps the first breach of each rule. A lost write says more than that replicas diverge. */
     void note(Breach breach, String trigger) {
         boolean isHarm = breach.rule().kind() == Rule.Kind.HARM;
-        if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule()) && !(isHarm && isHarmed)) {
+        if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule())) {
+            noted.removeIf(earlier -> earlier.rule() == CommonRule.AGREEMENT && breach.rule() == CommonRule.DURABILITY);
             Optional<Rule> after = noted.stream()
                     .map(Noted::rule)
                     .filter(rule -> !isHarm && (rule.kind() == Rule.Kind.GUARD || rule.kind() == Rule.Kind.DISK))
@@ -129,6 +131,9 @@ final class Referee {
      * @throws IllegalArgumentException if it makes no sense
      */
     void saw(int node, Fact fact, int[] clock) {
+        if (!traits.has(Traits.Feature.REPLIES) && (fact instanceof Fact.Succeeded || fact instanceof Fact.Refused)) {
+            return;
+        }
         int known = trusting.configs().size();
         tell(trusting, node, fact, isStarting);
         checkVotersExist(known);
@@ -147,12 +152,17 @@ final class Referee {
             }
         }
         checkHarm(node, fact).ifPresent(this::note);
+        mayHaveLost |= fact instanceof Fact.Applied || fact instanceof Fact.Succeeded;
         count(node, fact);
     }
 
     /** A node has reported all facts of its step. */
     void stepEnded(int node) {
         monitor.stepEnded(node);
+        if (mayHaveLost) {
+            mayHaveLost = false;
+            harms.loss(leader()).ifPresent(this::note);
+        }
     }
 
     /** Passes on what a fact says about messages, disks and commits. */
@@ -221,7 +231,7 @@ final class Referee {
     }
 
     private void checkSuccess(int node, Fact.Succeeded fact) {
-        if (fact.index() > monitor.commitIndex()) {
+        if (!monitor.isCommitted(fact.index())) {
             note(CommonRule.SUCCESS_AFTER_COMMIT.broken("n%d %s, which is not committed yet", node, fact));
             return;
         }
@@ -273,7 +283,7 @@ final class Referee {
         if (fact instanceof Fact.Applied command) {
             return harms.applies(node, command, node == leader());
         } else if (fact instanceof Fact.Succeeded success) {
-            return harms.succeeds(node, success);
+            harms.succeeds(success);
         } else if (fact instanceof Fact.Refused refusal) {
             return harms.refuses(refusal.command());
         } else if (fact instanceof Fact.Restored state) {
@@ -332,14 +342,14 @@ final class Referee {
 
     /** The index of the last command that any node has applied. */
     long newest() {
-        return Harms.last(applied());
+        return harms.newest();
     }
 
     NavigableMap<Long, String> applied() {
         return harms.applied();
     }
 
-    NavigableMap<Long, String> succeeded() {
+    List<Fact.Succeeded> succeeded() {
         return harms.succeeded();
     }
 

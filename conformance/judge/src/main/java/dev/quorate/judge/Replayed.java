@@ -1,6 +1,7 @@
 package dev.quorate.judge;
 
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.rules.Rule;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +26,10 @@ public record Replayed(Status status, String story, List<String> problems, int m
         boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
         Status status =
                 isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : passed(scenario, player, run);
+        boolean isBeyondTheJudge = (subject.traits().has(Design.NO_DISK) && scenario.has(Verb.RESTART))
+                || (subject.traits().has(Design.OTHER_QUORUMS) && status == Status.OK);
         return new Replayed(
-                status,
+                isBeyondTheJudge ? Status.UNDECIDED : status,
                 ScenarioText.write(List.of(), run.scenario(), run.history()),
                 problems,
                 player.missing(),

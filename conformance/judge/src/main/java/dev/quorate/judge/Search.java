@@ -168,6 +168,9 @@ final class Search {
             }
         }
         Stream.of(DOWN, IDLE).filter(runs -> !counts.containsKey(runs)).forEach(leftOut::add);
+        if (traits.has(Design.NO_DISK)) {
+            leftOut.add("the rules for disks");
+        }
         if (counts.containsKey(OUTSIDE)) {
             leftOut.add("rules other than harm and progress"
                     + (traits.has(Design.OTHER_QUORUMS) ? "" : " after a change of members"));
@@ -221,7 +224,7 @@ final class Search {
         counts.merge("leaders", (long) referee.leaders(), Long::sum);
         counts.merge("commands applied", (long) referee.applied().size(), Long::sum);
         if (!settings.ignored.isEmpty()
-                && !referee.isMonitoring()
+                && (!referee.isMonitoring() || referee.isHarmed())
                 && examination.causes(run).isEmpty()) {
             counts.merge(UNJUDGED, 1L, Long::sum);
         }
@@ -272,7 +275,7 @@ final class Search {
                 group.firstSecond,
                 example,
                 harm,
-                breach.noted().after());
+                breach.noted().after().filter(first -> !settings.ignored.contains(first)));
     }
 
     private List<Judgement.Crash> crashes() {

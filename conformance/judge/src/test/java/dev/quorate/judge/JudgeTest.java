@@ -8,9 +8,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.search.Watchdog;
 import dev.quorate.judge.adapter.Adapter;
-import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Host;
-import dev.quorate.judge.adapter.RaftFacts;
 import dev.quorate.judge.adapter.RaftFacts.Vote;
 import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits;
@@ -213,8 +211,7 @@ class JudgeTest {
                 .search()
                 .causes()
                 .get(0);
-        assertEquals("OneVote", cause.rule().title());
-        assertMentions("is lost", cause.harm().orElseThrow().what());
+        assertEquals("OneVote", cause.rule().title()); assertMentions("replicas diverge", cause.harm().orElseThrow().what());
         assertEquals(
                 Status.OK,
                 quick(SmallRaft::new).replay(cause.harm().get().file()).status());
@@ -231,7 +228,7 @@ class JudgeTest {
         };
         Judgement.Cause cause = thorough(counting).search().causes().get(0);
         assertEquals("OwnTerm", cause.rule().title());
-        assertMentions("is lost", cause.harm().orElseThrow().what());
+        assertMentions("replicas diverge", cause.harm().orElseThrow().what());
     }
 
     @Test
@@ -367,17 +364,20 @@ class JudgeTest {
                 .ignoring("Idle")
                 .keepsTheRules()
                 .toString();
-        assertMentions("; seed 7, datagrams, [3] voters; not tested: reads, leases,", report);
+        assertMentions("; seed 7, datagrams, [3] voters; not tested: replies, reads, leases,", report);
         assertTrue(report.endsWith("idle runs, Idle"), report);
     }
 
     @Test
     void ignoringARuleThatEndsEveryRunDecidesNothing() {
-        Judge judge = quick(host -> {
-            host.stored(new RaftFacts.StoreLog(1, List.of(Entry.noOp(1))));
-            return new SmallRaft(host);
-        });
-        assertEquals(Status.UNDECIDED, judge.ignoring("Elected").search().status());
+        Judge judge = quick(host -> new SmallRaft(host) {
+                    @Override
+                    boolean isQuorum(long count) {
+                        return true;
+                    }
+                })
+                .sizes(5);
+        assertEquals(Status.UNDECIDED, judge.ignoring("Elected", "Agreement").search().status());
     }
 
     @Test

@@ -177,7 +177,7 @@ class ProgramTest {
         self.waiting.add(command)   | self.report("Succeeded", index=self.last_index(), command=command) | SuccessAfterCommit
         self.waiting.add(command)   | self.report("Refused", command=command)                            | FinalRefusals
         self.waiting.add(command)   | pass                                                               | Progress
-        index=last,                 | index=self.last_index(),                                           | AckInLog
+        != m["prevLogTerm"]         | < 0                                                                | AckInLog
         """)
     void aWrongAnswerIsFound(String right, String wrong, String rule) throws IOException {
         Path file = Files.writeString(

@@ -40,7 +40,8 @@ class RefereeTest {
 
     private void beginWith(Design... design) {
         referee = new Referee(
-                new Setup(5, 3, 0), Traits.of(Traits.Delivery.DATAGRAMS).withDesign(design));
+                new Setup(5, 3, 0),
+                Traits.of(Traits.Delivery.DATAGRAMS, Traits.Feature.REPLIES).withDesign(design));
         referee.expect(new Event(Verb.PROPOSE, 1, 1), 1);
         referee.expect(new Event(Verb.PROPOSE, 1, 2), 1);
     }
@@ -79,6 +80,7 @@ class RefereeTest {
     }
 
     private void assertBroken(String... rules) {
+        List.of(1, 2, 3).forEach(referee::stepEnded);
         assertEquals(
                 List.of(rules),
                 referee.noted().stream().map(noted -> noted.rule().title()).toList(),
@@ -207,6 +209,17 @@ class RefereeTest {
         assertBroken();
         saw(1, new Fact.Succeeded(1, "c1"));
         assertBroken("SuccessAfterCommit", "Durability");
+    }
+
+    @Test
+    void aDeposedLeaderThatAppliesAndTellsLosesAWrite() {
+        beginWith(Design.OTHER_QUORUMS);
+        n1LeadsWith(A);
+        n2Overwrites();
+        saw(2, new Fact.Succeeded(1, "c2"));
+        saw(1, new Fact.Applied(1, "c1"));
+        saw(1, new Fact.Succeeded(1, "c1"));
+        assertBroken("Durability");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.quorate.raft.Message;
 import dev.quorate.raft.Node;
 import dev.quorate.raft.Raft;
 import dev.quorate.raft.Role;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,8 +53,17 @@ final class Hints {
             return;
         }
         List<Message> sent = letters.stream().map(StudentNode.Sent::message).toList();
-        List<String> theirs = binding(event, sent, spec.messages());
-        List<String> ours = binding(event, spec.messages(), sent);
+        List<Message> lawful = new ArrayList<>(spec.messages());
+        if (sent.stream().anyMatch(Message.AppendEntries.class::isInstance)) {
+            lawful.removeIf(Message.AppendEntries.class::isInstance);
+            sent.forEach(message -> {
+                if (message instanceof Message.AppendEntries m) {
+                    lawful.add(fromLog(m, after));
+                }
+            });
+        }
+        List<String> theirs = binding(event, sent, lawful);
+        List<String> ours = binding(event, lawful, sent);
         if (!expected.equals(after) || !theirs.equals(ours)) {
             note(before, event, countsMore(after, expected), fields(after, theirs), fields(expected, ours));
         }
@@ -137,14 +147,28 @@ final class Hints {
         return isDue ? possible : Math.min(theirs.commitIndex(), Math.max(possible, Collections.min(matches)));
     }
 
-    /** The messages that only one side has sent, and about which the paper leaves no choice. Refusals and further requests are free. */
+    /** A leader may send any part of its log, at any time. But the message must agree with that log. */
+    private static Message fromLog(Message.AppendEntries m, Node s) {
+        int previous = Math.max(0, Math.min(m.prevLogIndex(), s.log().size()));
+        int last = Math.min(previous + m.entries().size(), s.log().size());
+        return new Message.AppendEntries(
+                m.from(),
+                m.to(),
+                s.currentTerm(),
+                previous,
+                previous == 0 ? m.prevLogTerm() : s.log().get(previous - 1).term(),
+                s.log().subList(previous, last),
+                Math.min(m.leaderCommit(), s.commitIndex()));
+    }
+
+    /** The messages that only one side has sent, and about which the paper leaves no choice. Refusals and repeated requests for votes are free. */
     private static List<String> binding(Event event, Collection<Message> messages, Collection<Message> others) {
         return messages.stream()
                 .filter(message -> !others.contains(message) && !message.to().equals(event.node()))
                 .filter(message -> (message instanceof Message.RequestVoteReply vote && vote.granted())
                         || (message instanceof Message.AppendEntriesReply reply && reply.success())
                         || event instanceof Event.Timeout
-                        || (event instanceof Event.SendAppendEntries && others.isEmpty()))
+                        || message instanceof Message.AppendEntries)
                 .map(Message::toString)
                 .sorted()
                 .toList();

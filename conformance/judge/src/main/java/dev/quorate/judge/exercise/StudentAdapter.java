@@ -41,6 +41,7 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
     private final StudentNode node;
 
     private Node state;
+    private boolean hasHeardLeader;
     private int applied;
     private int ticksToElection;
     private int ticksSinceCommand;
@@ -85,6 +86,7 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
             }
         } else if ((stage != ExerciseStage.REPLICATION || host.id() == 1) && --ticksToElection == 0) {
             resetTimer();
+            hasHeardLeader = false;
             call(new Event.Timeout(id));
         }
     }
@@ -114,6 +116,7 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
         if (letter instanceof Sent sent) {
             Message m = sent.message();
             step(new Event.Receive(id, m), () -> node.receive(sent.own()));
+            hasHeardLeader |= m instanceof Message.AppendEntries && m.term() == state.currentTerm();
             boolean hasVoted =
                     m instanceof Message.RequestVote && state.votedFor().equals(Optional.of(m.from()));
             if (m.term() == state.currentTerm() && (hasVoted || m instanceof Message.AppendEntries)) {
@@ -137,7 +140,14 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
         }
         state = node.state();
         List<Sent> sent = node.takeSent();
-        hints.compare(nodes, before, event, state, sent);
+        // A node that believes in a leader may disregard a candidate (§6).
+        boolean mayDisregard = (hasHeardLeader || before.role() == Role.LEADER)
+                && event instanceof Event.Receive receive
+                && receive.message() instanceof Message.RequestVote m
+                && m.term() > before.currentTerm();
+        if (!mayDisregard || !state.equals(before)) {
+            hints.compare(nodes, before, event, state, sent);
+        }
         store(before);
         if (state.role() == Role.LEADER && before.role() != Role.LEADER) {
             // The judge learns of a leader from its messages, and a student's leader may wait before it sends any.

@@ -53,8 +53,8 @@ public interface Monitor {
     /** The command at an index that a node treats as committed; empty for another kind of entry. */
     String committed(int node, long index);
 
-    /** The highest index that counts as committed. No node may know it yet. */
-    long commitIndex();
+    /** Whether an index counts as committed, even if no node knows that yet. */
+    boolean isCommitted(long index);
 
     /** The configuration that is committed. */
     Config config();

@@ -309,11 +309,12 @@ final class RaftMonitor implements Monitor {
         Position last = n.claims.getOrDefault(term, Position.end(n.log));
         Leader maker = rules.leaders.get(last.term());
         if (last.index() == 0 || last.equals(Position.end(firstEntries))) {
-            if (last.index() < firstEntries.length()
-                    || firstEntries.last().term() >= term
+            if (last.index() < firstEntries.length()) {
+                throw RaftRule.ELECTED.broken("n%d leads term %d without the first entries", n.id, term);
+            } else if (firstEntries.last().term() >= term
                     || !rules.latest(firstEntries).equals(configs.get(0))) {
                 throw new IllegalArgumentException(
-                        "a leader must have the first entries and a later term, and their voters must be those of the start");
+                        "the first entries need a term before the first election, and the voters of the start");
             }
             return firstEntries;
         } else if (maker == null || !maker.log.has(last.index(), last.term())) {
@@ -512,8 +513,9 @@ final class RaftMonitor implements Monitor {
     }
 
     @Override
-    public long commitIndex() {
-        return declared.length();
+    public boolean isCommitted(long index) {
+        return index <= declared.length()
+                || rules.leaders.values().stream().anyMatch(leader -> isEverywhere(leader, index));
     }
 
     @Override

@@ -103,8 +103,8 @@ final class TrustingMonitor implements Monitor {
     }
 
     @Override
-    public long commitIndex() {
-        return committed.length();
+    public boolean isCommitted(long index) {
+        return index <= committed.length();
     }
 
     @Override

@@ -101,7 +101,10 @@ class ExerciseTest {
 
     @Test
     void aStageDoesNotNeedTheRulesOfALaterOne() throws IOException {
-        assertPasses(Variant.ONE_LEADER, 10_000, ELECTIONS, REPLICATION);
+        Grader grader = grader(Variant.ONE_LEADER);
+        for (ExerciseStage stage : List.of(ELECTIONS, REPLICATION)) {
+            assertEquals(List.of(), grader.grade(stage, 10_000, new Hints()).report());
+        }
         assertTrue(failure(SAFETY, Variant.ONE_LEADER).startsWith("broken"));
     }
 
@@ -146,6 +149,6 @@ class ExerciseTest {
     @ParameterizedTest
     @MethodSource("harmful")
     void aMistakeIsFoundInItsStage(Mistake mistake) throws IOException {
-        System.out.println("HINT " + mistake + "\n" + failure(mistake.stage(), mistake.variant()));
+        failure(mistake.stage(), mistake.variant());
     }
 }

@@ -92,6 +92,11 @@ record Variant(String name, List<Patch> patches) {
             mistake(SAFETY, "a heartbeat clears the vote", "int index = m.prevLogIndex();", "votedFor = null; $0"),
             mistake(REPLICATION, "an old message truncates", CONFLICT, "true"),
             mistake(REPLICATION, "appends an entry twice", "if (index > lastLogIndex()) {", "if (true) {"),
+            mistake(
+                    REPLICATION,
+                    "names the wrong prevLogTerm",
+                    "prev, termAt(prev)",
+                    "prev, prev == 0 ? 0 : termAt(prev - 1)"),
             mistake(REPLICATION, "two copies commit", "isMajority(copies)", "copies >= 2"),
             mistake(SAFETY, "keeps its vote in a new term", "votedFor = null;", ""),
             mistake(SAFETY, "votes for any log", "&& isUpToDate", ""),
