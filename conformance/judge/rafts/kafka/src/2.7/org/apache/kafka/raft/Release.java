@@ -121,7 +121,8 @@ final class Release implements Replica {
     public void append(String command) {
         if (client.currentLeaderAndEpoch().leaderId.orElse(0) == settings.id()) {
             Records records = MemoryRecords.withRecords(CompressionType.NONE, new SimpleRecord(0, Utils.utf8(command)));
-            client.append(records, AckMode.LEADER, REQUEST_TIMEOUT);
+            client.append(records, AckMode.QUORUM, REQUEST_TIMEOUT)
+                    .thenAccept(last -> server.succeeded(last.offset, command));
         }
     }
 

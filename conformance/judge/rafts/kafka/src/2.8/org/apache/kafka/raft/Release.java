@@ -127,7 +127,7 @@ final class Release implements Replica, RaftClient.Listener<String> {
     @Override
     public void append(String command) {
         if (client.quorum().isLeader()) {
-            client.scheduleAppend(client.quorum().epoch(), List.of(command));
+            server.accepted(client.scheduleAppend(client.quorum().epoch(), List.of(command)), command);
         }
     }
 

@@ -209,7 +209,7 @@ final class Release implements Replica, RaftClient.Listener<String> {
     @Override
     public void append(String command) {
         if (client.quorum().isLeader()) {
-            client.prepareAppend(client.quorum().epoch(), List.of(command));
+            server.accepted(client.prepareAppend(client.quorum().epoch(), List.of(command)), command);
             client.schedulePreparedAppend();
         }
     }

@@ -69,8 +69,8 @@ public final class JGroupsAdapter implements Adapter {
     @Override
     public Traits traits() {
         return READ.isPresent()
-                ? Traits.of(Delivery.VIEWS, Feature.RESTARTS, Feature.SNAPSHOTS, Feature.READS)
-                : Traits.of(Delivery.VIEWS, Feature.RESTARTS, Feature.SNAPSHOTS);
+                ? Traits.of(Delivery.VIEWS, Feature.REPLIES, Feature.RESTARTS, Feature.SNAPSHOTS, Feature.READS)
+                : Traits.of(Delivery.VIEWS, Feature.REPLIES, Feature.RESTARTS, Feature.SNAPSHOTS);
     }
 
     private void start() throws Exception {
@@ -110,7 +110,8 @@ public final class JGroupsAdapter implements Adapter {
     @Override
     public void propose(String command) {
         if (raft.isLeader()) {
-            raft.setAsync(command.getBytes(UTF_8), 0, command.length(), null);
+            raft.setAsync(command.getBytes(UTF_8), 0, command.length(), null)
+                    .thenAccept(index -> host.succeeded(ByteBuffer.wrap(index).getLong(), command));
         }
         // In some runs the main loop is slow, so that it takes several requests as one batch.
         if (host.seed() % 4 != 0) {

@@ -10,7 +10,9 @@ import dev.quorate.judge.adapter.Traits.Delivery;
 import dev.quorate.judge.adapter.Traits.Feature;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.BeginQuorumEpochRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -47,6 +49,9 @@ final class KafkaAdapter implements Adapter, Replica.Server {
     /** The state machine: the index of its last command. */
     private long state;
 
+    /** The commands that this node has accepted in its current epoch, by the offsets that the library has promised. */
+    private final Map<Long, String> waiting = new HashMap<>();
+
     // What the judge knows of the disk.
     private int epoch;
     private long written;
@@ -65,8 +70,14 @@ final class KafkaAdapter implements Adapter, Replica.Server {
     @Override
     public Traits traits() {
         return Release.HAS_ALL_FEATURES
-                ? Traits.of(Delivery.CALLS, Feature.RESTARTS, Feature.SNAPSHOTS, Feature.TRANSFERS, Feature.MEMBERSHIP)
-                : Traits.of(Delivery.CALLS, Feature.RESTARTS);
+                ? Traits.of(
+                        Delivery.CALLS,
+                        Feature.REPLIES,
+                        Feature.RESTARTS,
+                        Feature.SNAPSHOTS,
+                        Feature.TRANSFERS,
+                        Feature.MEMBERSHIP)
+                : Traits.of(Delivery.CALLS, Feature.REPLIES, Feature.RESTARTS);
     }
 
     @Override
@@ -97,6 +108,7 @@ final class KafkaAdapter implements Adapter, Replica.Server {
     @Override
     public void restart() throws IOException {
         state = 0;
+        waiting.clear();
         written = flushed;
         replica.start();
         work();
@@ -163,7 +175,20 @@ final class KafkaAdapter implements Adapter, Replica.Server {
         if (newEpoch != epoch || !hasLeader) {
             host.stored(new RaftFacts.StoreTerm(newEpoch, votedFor));
         }
+        if (newEpoch != epoch) {
+            waiting.clear();
+        }
         epoch = newEpoch;
+    }
+
+    @Override
+    public void accepted(long offset, String command) {
+        waiting.put(offset, command);
+    }
+
+    @Override
+    public void succeeded(long offset, String command) {
+        host.succeeded(offset + 1, command);
     }
 
     @Override
@@ -171,6 +196,9 @@ final class KafkaAdapter implements Adapter, Replica.Server {
         reportLog();
         state = offset + 1;
         host.applied(state, command);
+        if (waiting.containsKey(offset)) {
+            succeeded(offset, waiting.remove(offset));
+        }
         quietPolls = 0;
     }
 

@@ -42,6 +42,12 @@ interface Replica {
         /** The election state is on disk. {@code votedFor} is 0 for nobody. */
         void saved(int epoch, int votedFor, boolean hasLeader);
 
+        /** Since 2.8, an append returns an offset. It succeeds if the listener gets that offset in the same epoch. */
+        void accepted(long offset, String command);
+
+        /** In 2.7, an append returns a future. */
+        void succeeded(long offset, String command);
+
         void apply(long offset, String command);
 
         void load(String state);

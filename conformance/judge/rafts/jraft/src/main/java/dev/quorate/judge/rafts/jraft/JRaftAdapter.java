@@ -1,6 +1,5 @@
 package dev.quorate.judge.rafts.jraft;
 
-import java.util.EnumSet;
 import static dev.quorate.judge.rafts.jraft.Peers.configuration;
 import static dev.quorate.judge.rafts.jraft.Peers.ids;
 import static dev.quorate.judge.rafts.jraft.Peers.peer;
@@ -36,6 +35,7 @@ import dev.quorate.judge.adapter.Traits;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -91,7 +91,8 @@ public final class JRaftAdapter implements Adapter, Disk.Watcher {
 
     @Override
     public Traits traits() {
-        return Traits.of(Traits.Delivery.CALLS, EnumSet.range(Traits.Feature.RESTARTS, Traits.Feature.MEMBERSHIP).toArray(Traits.Feature[]::new));
+        return Traits.of(Traits.Delivery.CALLS)
+                .withFeatures(EnumSet.complementOf(EnumSet.of(Traits.Feature.SICK_MINORITY)));
     }
 
     @Override
@@ -146,7 +147,12 @@ public final class JRaftAdapter implements Adapter, Disk.Watcher {
         if (!state.isAdding) {
             state.openProposals++;
             ByteBuffer data = ByteBuffer.wrap(command.getBytes(StandardCharsets.UTF_8));
-            step(() -> node.apply(new Task(data, status -> state.openProposals--)));
+            step(() -> node.apply(new Task(data, status -> {
+                state.openProposals--;
+                if (status.isOk()) {
+                    host.succeeded(state.lastIndex, command);
+                }
+            })));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.judge.rafts.microraft;
 
 import static dev.quorate.judge.adapter.Traits.Feature.MEMBERSHIP;
 import static dev.quorate.judge.adapter.Traits.Feature.READS;
+import static dev.quorate.judge.adapter.Traits.Feature.REPLIES;
 import static dev.quorate.judge.adapter.Traits.Feature.RESTARTS;
 import static dev.quorate.judge.adapter.Traits.Feature.SNAPSHOTS;
 import static dev.quorate.judge.adapter.Traits.Feature.TRANSFERS;
@@ -20,6 +21,8 @@ import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
+import io.microraft.exception.CannotReplicateException;
+import io.microraft.exception.NotLeaderException;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -44,7 +47,7 @@ public final class MicroRaftAdapter implements Adapter, Transport {
     /** The operation of a read, and of a new leader's first entry. */
     private static final String NO_COMMAND = "";
 
-    /** Half of four or six voters commit an entry, which the rules do not allow. So these sizes are off by default. */
+    /** Half of four or six voters commit an entry, which the rules do not cover. So these sizes are off by default. */
     private static final boolean ANY_SIZE = System.getenv("MICRORAFT_ANY_SIZE") != null;
 
     private record Endpoint(Integer getId) implements RaftEndpoint {}
@@ -97,8 +100,9 @@ public final class MicroRaftAdapter implements Adapter, Transport {
 
     @Override
     public Traits traits() {
-        Traits traits = Traits.of(Traits.Delivery.DATAGRAMS, RESTARTS, READS, SNAPSHOTS, TRANSFERS, MEMBERSHIP);
-        return ANY_SIZE ? traits : traits.withSizes(3, 5, 7);
+        Traits traits =
+                Traits.of(Traits.Delivery.DATAGRAMS, REPLIES, RESTARTS, READS, SNAPSHOTS, TRANSFERS, MEMBERSHIP);
+        return ANY_SIZE ? traits.withDesign(Traits.Design.OTHER_QUORUMS) : traits.withSizes(3, 5, 7);
     }
 
     @Override
@@ -114,7 +118,14 @@ public final class MicroRaftAdapter implements Adapter, Transport {
 
     @Override
     public void propose(String command) {
-        node.replicate(command);
+        node.replicate(command).whenComplete((result, failure) -> {
+            if (failure == null) {
+                host.succeeded(result.getCommitIndex(), command);
+            } else if (failure instanceof NotLeaderException || failure instanceof CannotReplicateException) {
+                // For an unknown outcome, the library has IndeterminateStateException.
+                host.refused(command);
+            }
+        });
         executor.runWaiting();
     }
 
