@@ -239,8 +239,10 @@ final class Recovery {
             // The change may need a command to commit. Until then, a removed voter hears no heartbeats.
             return Optional.empty();
         }
-        // With views, a leader needs no heartbeats, so it may not show.
-        boolean lacksLeader = referee.latestTerm() != term && run.delivery() != Delivery.VIEWS;
+        // With views, or as the only voter, a leader needs no heartbeats, so it may not show.
+        boolean lacksLeader = referee.latestTerm() != term
+                && run.delivery() != Delivery.VIEWS
+                && healthyVoters().size() > 1;
         return elections().or(() -> lacksLeader ? broken("the latest term has no leader", "") : behind(owedByLeader()));
     }
 

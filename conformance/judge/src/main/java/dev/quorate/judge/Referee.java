@@ -4,10 +4,12 @@ import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Design;
+import dev.quorate.judge.adapter.Write;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
 import dev.quorate.judge.rules.Config;
 import dev.quorate.judge.rules.Monitor;
+import dev.quorate.judge.rules.RaftRule;
 import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,6 +65,7 @@ final class Referee {
     private boolean isHarmed;
 
     private boolean isStarting;
+    private boolean hasRestarted;
     private boolean mayHaveLost;
     private final Map<Integer, Read> reads = new HashMap<>();
 
@@ -101,11 +104,18 @@ final class Referee {
             noted.removeIf(earlier -> earlier.rule() == CommonRule.AGREEMENT && breach.rule() == CommonRule.DURABILITY);
             Optional<Rule> after = noted.stream()
                     .map(Noted::rule)
-                    .filter(rule -> !isHarm && (rule.kind() == Rule.Kind.GUARD || rule.kind() == Rule.Kind.DISK))
+                    .filter(rule -> !isHarm && mayLeadTo(rule, breach.rule()))
                     .findFirst();
             noted.add(new Noted(breach, events, trigger, after));
             isHarmed |= isHarm;
         }
+    }
+
+    /** A wrong disk matters only after a restart, unless the node has also forgotten its vote. */
+    private boolean mayLeadTo(Rule first, Rule later) {
+        return first.kind() == Rule.Kind.GUARD
+                || (first.kind() == Rule.Kind.DISK && hasRestarted)
+                || (first == RaftRule.VOTE_ON_DISK && later == RaftRule.ONE_VOTE);
     }
 
     /** A node is about to take a step. */
@@ -117,6 +127,7 @@ final class Referee {
             // Its quorum may have answered at any time before.
             case LEASE_READ -> reads.putIfAbsent(event.argument(), new Read(0, harms.visible()));
             case RESTART -> {
+                hasRestarted = true;
                 harms.restores(event.node(), 0);
                 trusting.restarted(event.node());
                 monitor.restarted(event.node());
@@ -184,10 +195,14 @@ final class Referee {
 
     private void count(int node, Fact fact) {
         if (fact instanceof Letter letter && letter.summary instanceof Summary.FromLeader message) {
-            if (message.term() > latestTerm || !leaders.containsKey(message.term())) {
-                leaders.put(message.term(), node);
-                latestTerm = Math.max(latestTerm, message.term());
-            }
+            leads(node, message.term());
+        } else if (fact instanceof Fact.Stored stored
+                && stored.write() instanceof Write.OfEntries write
+                && !isStarting) {
+            // An only voter sends nothing. But the first node to store an entry of a term is its leader.
+            write.entries().stream()
+                    .filter(entry -> entry.term() > latestTerm)
+                    .forEach(entry -> leads(node, entry.term()));
 
         } else if (fact instanceof Fact.Restored state) {
 
@@ -198,6 +213,11 @@ final class Referee {
             answers++;
             leaseAnswers += read(answer).step() == 0 ? 1 : 0;
         }
+    }
+
+    private void leads(int node, long term) {
+        leaders.putIfAbsent(term, node);
+        latestTerm = Math.max(latestTerm, term);
     }
 
     private void checkVotersExist(int firstConfig) {

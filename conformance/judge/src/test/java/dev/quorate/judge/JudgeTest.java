@@ -211,7 +211,8 @@ class JudgeTest {
                 .search()
                 .causes()
                 .get(0);
-        assertEquals("OneVote", cause.rule().title()); assertMentions("replicas diverge", cause.harm().orElseThrow().what());
+        assertEquals("OneVote", cause.rule().title());
+        assertMentions("replicas diverge", cause.harm().orElseThrow().what());
         assertEquals(
                 Status.OK,
                 quick(SmallRaft::new).replay(cause.harm().get().file()).status());
@@ -377,7 +378,9 @@ class JudgeTest {
                     }
                 })
                 .sizes(5);
-        assertEquals(Status.UNDECIDED, judge.ignoring("Elected", "Agreement").search().status());
+        assertEquals(
+                Status.UNDECIDED,
+                judge.ignoring("Elected", "Agreement").search().status());
     }
 
     @Test
