@@ -26,7 +26,7 @@ type lockedRandom struct {
 }
 
 // The library answers either all reads with a lease, or none.
-var usesLeases = os.Getenv("ETCD_LEASES") != ""
+var usesLeases = len(os.Args) > 1 && os.Args[1] == "leases"
 
 type object = map[string]any
 

@@ -279,8 +279,9 @@ final class Picture {
                 "summary", Value.of(text.substring(type.length()).strip())));
     }
 
-    private static Value name(int node) {
-        return Value.of("n" + node);
+    /** The states of our own Raft name nodes by model values, and the viewer must find the same names in the events. */
+    private Value name(int node) {
+        return run.shownAsRaft(1).isPresent() ? Value.model("n" + node) : Value.of("n" + node);
     }
 
     private static Value texts(List<?> all) {

@@ -44,6 +44,11 @@ final class Recovery {
     private int old;
 
     private final int rounds;
+    private int deadline;
+
+    /** The index that all healthy voters have applied. */
+    private long slowest;
+
     private int running;
     private int firstOfLastLetters;
 
@@ -57,6 +62,7 @@ final class Recovery {
         this.rule = rule;
         this.lasting = lasting;
         this.rounds = rounds;
+        deadline = rounds;
         referee = run.referee();
         old = run.lastNumber();
         running = NodeSet.all(run.setup().nodes()) & ~(lasting.fault() == Fault.DOWN ? lasting.minority() : 0);
@@ -93,7 +99,7 @@ final class Recovery {
         if (run.traits().has(Design.OTHER_QUORUMS)) {
             return nodes == 0;
         }
-        return run.referee().monitor().configs().stream()
+        return run.referee().configsWithout(nodes).stream()
                 .allMatch(config -> config.isQuorum(node -> !NodeSet.has(nodes, node)));
     }
 
@@ -105,7 +111,7 @@ final class Recovery {
         }
         // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
         boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
-        for (int round = 0; round < rounds && missing().isPresent(); round++) {
+        for (int round = 0; round < deadline && missing().isPresent(); round++) {
             if (round == rounds / 2) {
                 stopRemovedNodes();
             }
@@ -116,7 +122,7 @@ final class Recovery {
                 return Optional.of(
                         rule.broken("%s, messages multiply until more than %d are in transit", condition(), STORM));
             }
-            if (round == 0 || round == rounds - LAST_TICKS) {
+            if (round == 0 || round == deadline - LAST_TICKS) {
                 firstOfLastLetters = run.letters().size();
             }
             tick(together ? List.of(Event.ALL) : NodeSet.list(running));
@@ -125,6 +131,7 @@ final class Recovery {
                 ask(node, round);
             }
             watchTerm();
+            watchSlowest(round);
         }
         return missing();
     }
@@ -162,7 +169,6 @@ final class Recovery {
 
     /** Removed nodes may disturb the others for ever, so an operator shuts them down (thesis, section 4.2.3). */
     private void stopRemovedNodes() {
-
         running &= NodeSet.of(referee.monitor().config().members())
                 | NodeSet.of(referee.monitor().leadersConfig().members());
     }
@@ -211,6 +217,18 @@ final class Recovery {
             // The leader must still serve, whatever has piled up for the minority.
             old = run.lastNumber();
         }
+    }
+
+    /** A voter that catches up gets more time, because a leader may send as little as one entry with each heartbeat. */
+    private void watchSlowest(int round) {
+        long now = healthyVoters().stream().mapToLong(referee::position).min().orElse(0);
+        if (now > slowest
+                && round + LAST_TICKS > deadline
+                && round < 4 * rounds
+                && now < newCommand().orElse(referee.newest())) {
+            deadline = round + LAST_TICKS;
+        }
+        slowest = now;
     }
 
     // What is demanded.
@@ -278,7 +296,7 @@ final class Recovery {
         while (index > 0 && log.get(index - 1).command().isEmpty()) {
             index--;
         }
-        return Math.max(index, referee.position(referee.leader()));
+        return Math.max(index, referee.knownCommit(referee.leader()));
     }
 
     /** The index of the first command that was proposed in this phase, and is applied. */

@@ -65,8 +65,18 @@ final class Referee {
     private boolean isHarmed;
 
     private boolean isStarting;
-    private boolean hasRestarted;
+
+    /** The number of events up to the latest restart. */
+    private int lastRestart;
+
     private boolean mayHaveLost;
+
+    /** It is noted at the end of the step, whose later facts may show the cause. */
+    private Optional<Breach> wrongSuccess = Optional.empty();
+
+    /** The nodes that have applied a command since their last start. */
+    private int applying;
+
     private final Map<Integer, Read> reads = new HashMap<>();
 
     private final Map<Long, Integer> leaders = new HashMap<>();
@@ -103,18 +113,19 @@ final class Referee {
         if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule())) {
             noted.removeIf(earlier -> earlier.rule() == CommonRule.AGREEMENT && breach.rule() == CommonRule.DURABILITY);
             Optional<Rule> after = noted.stream()
+                    .filter(earlier -> !isHarm && mayLeadTo(earlier, breach.rule()))
                     .map(Noted::rule)
-                    .filter(rule -> !isHarm && mayLeadTo(rule, breach.rule()))
                     .findFirst();
             noted.add(new Noted(breach, events, trigger, after));
             isHarmed |= isHarm;
         }
     }
 
-    /** A wrong disk matters only after a restart, unless the node has also forgotten its vote. */
-    private boolean mayLeadTo(Rule first, Rule later) {
-        return first.kind() == Rule.Kind.GUARD
-                || (first.kind() == Rule.Kind.DISK && hasRestarted)
+    /** A wrong disk matters only after a restart, unless the node has also forgotten its vote. A reply changes no node. */
+    private boolean mayLeadTo(Noted earlier, Rule later) {
+        Rule first = earlier.rule();
+        return (first.kind() == Rule.Kind.GUARD && first != CommonRule.SUCCESS_AFTER_COMMIT)
+                || (first.kind() == Rule.Kind.DISK && lastRestart >= earlier.events())
                 || (first == RaftRule.VOTE_ON_DISK && later == RaftRule.ONE_VOTE);
     }
 
@@ -127,7 +138,8 @@ final class Referee {
             // Its quorum may have answered at any time before.
             case LEASE_READ -> reads.putIfAbsent(event.argument(), new Read(0, harms.visible()));
             case RESTART -> {
-                hasRestarted = true;
+                lastRestart = events;
+                applying &= ~NodeSet.of(event.node());
                 harms.restores(event.node(), 0);
                 trusting.restarted(event.node());
                 monitor.restarted(event.node());
@@ -159,6 +171,8 @@ final class Referee {
                 checkRules(node, fact, clock);
             } catch (Breach breach) {
                 isMonitoring = false;
+                // A false acknowledgement earlier in this step comes first.
+                monitor.stepEnded(node);
                 note(breach);
             }
         }
@@ -170,6 +184,8 @@ final class Referee {
     /** A node has reported all facts of its step. */
     void stepEnded(int node) {
         monitor.stepEnded(node);
+        wrongSuccess.ifPresent(this::note);
+        wrongSuccess = Optional.empty();
         if (mayHaveLost) {
             mayHaveLost = false;
             harms.loss(leader()).ifPresent(this::note);
@@ -203,12 +219,11 @@ final class Referee {
             write.entries().stream()
                     .filter(entry -> entry.term() > latestTerm)
                     .forEach(entry -> leads(node, entry.term()));
-
+        } else if (fact instanceof Fact.Applied) {
+            applying |= NodeSet.of(node);
         } else if (fact instanceof Fact.Restored state) {
-
             restores += state.index() > 0 ? 1 : 0;
         } else if (fact instanceof Fact.Answered answer) {
-
             lastAnswered = Math.max(lastAnswered, answer.read());
             answers++;
             leaseAnswers += read(answer).step() == 0 ? 1 : 0;
@@ -244,22 +259,21 @@ final class Referee {
         if (fact instanceof Fact.Applied command) {
             checkCommitted(node, command);
         } else if (fact instanceof Fact.Succeeded success) {
-            checkSuccess(node, success);
+            wrongSuccess = wrongSuccess.or(() -> checkSuccess(node, success));
         } else if (fact instanceof Fact.Answered answer) {
             checkQuorum(node, answer, clock);
         }
     }
 
-    private void checkSuccess(int node, Fact.Succeeded fact) {
+    private Optional<Breach> checkSuccess(int node, Fact.Succeeded fact) {
         if (!monitor.isCommitted(fact.index())) {
-            note(CommonRule.SUCCESS_AFTER_COMMIT.broken("n%d %s, which is not committed yet", node, fact));
-            return;
+            return Optional.of(
+                    CommonRule.SUCCESS_AFTER_COMMIT.broken("n%d %s, which is not committed yet", node, fact));
         }
-        String committed = monitor.committed(node, fact.index());
-        if (!committed.equals(fact.command())) {
-            note(CommonRule.SUCCESS_AFTER_COMMIT.broken(
-                    "n%d %s, where %s is committed", node, fact, committed.isEmpty() ? "no command" : committed));
-        }
+        return Optional.of(monitor.committed(node, fact.index()))
+                .filter(committed -> !committed.equals(fact.command()))
+                .map(committed -> CommonRule.SUCCESS_AFTER_COMMIT.broken(
+                        "n%d %s, where %s is committed", node, fact, committed.isEmpty() ? "no command" : committed));
     }
 
     private void checkCommitted(int node, Fact.Applied fact) {
@@ -375,6 +389,32 @@ final class Referee {
 
     long position(int node) {
         return harms.position(node);
+    }
+
+    /** A lower bound of a node's commit index. A state machine may survive a restart, while that index does not. */
+    long knownCommit(int node) {
+        return NodeSet.has(applying, node) ? position(node) : 0;
+    }
+
+    /** The configurations that the nodes outside a {@link NodeSet} may still follow. */
+    List<Config> configsWithout(int minority) {
+        Config latest = monitor.config();
+        boolean isSettled = monitor.configs().size() > 1
+                && latest.equals(monitor.leadersConfig())
+                && latest.members().stream().allMatch(node -> NodeSet.has(minority, node) || hasApplied(node, latest));
+        return isSettled ? List.of(latest) : monitor.configs();
+    }
+
+    /** Whether this is the last configuration in a node's log, and it has applied a later command. */
+    private boolean hasApplied(int node, Config config) {
+        List<Entry> log = monitor.storedAt(node).log();
+        int index = log.size();
+        while (index > 0 && log.get(index - 1).voters().isEmpty()) {
+            index--;
+        }
+        return index > 0
+                && index < knownCommit(node)
+                && Config.in(log.get(index - 1)).equals(Optional.of(config));
     }
 
     /** The highest number of a read that was answered. */

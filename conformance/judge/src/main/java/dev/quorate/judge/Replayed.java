@@ -2,6 +2,7 @@ package dev.quorate.judge;
 
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.judge.adapter.Traits.Design;
+import dev.quorate.judge.rules.CommonRule;
 import dev.quorate.judge.rules.Rule;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ public record Replayed(Status status, String story, List<String> problems, int m
         List<String> problems = new ArrayList<>();
         run.referee().noted().stream()
                 .filter(noted -> !ignored.contains(noted.rule()))
+                .filter(noted -> noted.rule().kind() != Rule.Kind.PROGRESS || !ignored.contains(CommonRule.PROGRESS))
                 .forEach(noted -> problems.add(noted.rule().title() + ": " + noted.what()));
         run.crash().ifPresent(crash -> problems.add("Crash: " + crash));
         return problems;

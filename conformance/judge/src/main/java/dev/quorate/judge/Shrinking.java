@@ -70,7 +70,7 @@ final class Shrinking {
     }
 
     private Failing coarse(Failing failing) {
-        Failing shorter = without(failing, isAfterthought(failing));
+        Failing shorter = without(without(failing, isAfterthought(failing)), line -> line.verb() != Verb.HEAL);
         for (Ending simpler : failing.run().ending().simpler()) {
             shorter = orWith(shorter, shorter.scenario().with(simpler).lines());
         }

@@ -9,6 +9,7 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.search.Watchdog;
 import dev.quorate.judge.adapter.Adapter;
 import dev.quorate.judge.adapter.Host;
+import dev.quorate.judge.adapter.RaftFacts;
 import dev.quorate.judge.adapter.RaftFacts.Vote;
 import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits;
@@ -372,15 +373,20 @@ class JudgeTest {
     @Test
     void ignoringARuleThatEndsEveryRunDecidesNothing() {
         Judge judge = quick(host -> new SmallRaft(host) {
-                    @Override
-                    boolean isQuorum(long count) {
-                        return true;
-                    }
-                })
-                .sizes(5);
-        assertEquals(
-                Status.UNDECIDED,
-                judge.ignoring("Elected", "Agreement").search().status());
+            @Override
+            public void tick() {
+                host.send(host.id(), "leads", new RaftFacts.Heartbeat(1, 0));
+                super.tick();
+            }
+
+            @Override
+            public void receive(int from, Object payload) {
+                if (!payload.equals("leads")) {
+                    super.receive(from, payload);
+                }
+            }
+        });
+        assertEquals(Status.UNDECIDED, judge.ignoring("Elected").search().status());
     }
 
     @Test

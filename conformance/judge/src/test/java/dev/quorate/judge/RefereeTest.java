@@ -22,6 +22,7 @@ import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.adapter.Write;
+import dev.quorate.judge.rules.Config;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,15 @@ class RefereeTest {
         assertBroken();
     }
 
+    @Test
+    void anAppointedLeaderNeedsNoVoteOnItsDisk() {
+        stores(2, new StoreTerm(1, 0));
+        sends(2, 3, new Promise(1));
+        stores(1, new StoreTerm(1, 0));
+        sends(1, 2, new Heartbeat(1, 0));
+        assertBroken();
+    }
+
     @ParameterizedTest
     @CsvSource({"2, ''", "3, Elected"})
     void aCoordinatorMustAppointALeaderThatHasWhatThePromisersOwe(int appointed, String broken) {
@@ -199,6 +209,44 @@ class RefereeTest {
         assertBroken("SuccessAfterCommit");
         n2Overwrites();
         assertBroken("SuccessAfterCommit", "Durability");
+    }
+
+    @Test
+    void aWrongCommitIsBlamedAlthoughItsReplyComesFirst() {
+        n1LeadsWith(A);
+        saw(1, new Fact.Succeeded(1, "c1"));
+        saw(1, new Fact.Applied(1, "c1"));
+        assertBroken("Replicated", "SuccessAfterCommit");
+    }
+
+    @Test
+    void aStateMachineThatSurvivesARestartShowsNoCommitIndex() {
+        aLeaderAndOneFollowerCommit();
+        assertEquals(1, referee.knownCommit(1));
+        referee.expect(new Event(Verb.RESTART, 1, 0), 2);
+        saw(1, new Fact.Restored(1));
+        assertEquals(0, referee.knownCommit(1));
+    }
+
+    @Test
+    void anOldConfigurationCountsUntilAllHealthyMembersHavePassedIt() {
+        aLeaderAndOneFollowerCommit();
+        Entry four = Entry.config(1, List.of(1, 2, 3, 4));
+        stores(1, new StoreLog(2, List.of(four, B)));
+        List.of(2, 4).forEach(node -> acknowledges(node, 1, A, four, B));
+        List.of(2, 4).forEach(node -> saw(node, new Fact.Applied(1, "c1")));
+        List.of(1, 2, 4).forEach(node -> saw(node, new Fact.Applied(3, "c2")));
+        assertBroken();
+        assertEquals(List.of(Config.of(4)), referee.configsWithout(NodeSet.of(3)));
+        assertEquals(List.of(Config.of(3), Config.of(4)), referee.configsWithout(NodeSet.of(2)));
+    }
+
+    @Test
+    void aFalseAcknowledgementComesBeforeLaterFactsOfItsStep() {
+        aLeaderAndOneFollowerCommit();
+        sends(3, 1, new Ack(1, 1));
+        saw(3, new Fact.Applied(1, "c2"));
+        assertBroken("AckInLog", "AppliesCommitted", "Agreement");
     }
 
     @Test

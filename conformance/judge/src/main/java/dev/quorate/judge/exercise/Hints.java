@@ -78,8 +78,13 @@ final class Hints {
             String lines = names.stream()
                     .map(name -> "\n%s: yours %s, the paper's %s".formatted(name, theirs.get(name), ours.get(name)))
                     .collect(Collectors.joining());
+            // A commit is due at the next heartbeat, but any earlier method may make it.
+            String when = event instanceof Event.SendAppendEntries && names.equals(List.of("commitIndex"))
+                    ? "with matchIndex " + theirs.get("matchIndex") + ", by the time of"
+                    : "in";
             return new Hint(
-                    isDoubt, "%s, in term %s, in %s%s".formatted(event.node(), before.currentTerm(), call, lines));
+                    isDoubt,
+                    "%s, in term %s, %s %s%s".formatted(event.node(), before.currentTerm(), when, call, lines));
         });
     }
 

@@ -144,7 +144,7 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
         boolean mayDisregard = (hasHeardLeader || before.role() == Role.LEADER)
                 && event instanceof Event.Receive receive
                 && receive.message() instanceof Message.RequestVote m
-                && m.term() > before.currentTerm();
+                && m.term() >= before.currentTerm();
         if (!mayDisregard || !state.equals(before)) {
             hints.compare(nodes, before, event, state, sent);
         }

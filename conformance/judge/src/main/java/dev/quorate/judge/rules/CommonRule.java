@@ -9,7 +9,7 @@ public enum CommonRule implements Rule {
     DURABILITY(Kind.HARM, "A command that has succeeded is never lost."),
     FINAL_REFUSALS(Kind.HARM, "A command that was refused is never applied."),
     FRESH_READS(Kind.HARM, "A read sees every command that was applied, or had succeeded, before the read began."),
-    PROGRESS(Kind.PROGRESS, "When the faults end, every voter applies a new command, and a read is answered."),
+    PROGRESS(Kind.PROGRESS, "When the faults end, every voter applies a new command, and clients are answered."),
     AVAILABILITY(
             Kind.PROGRESS, "A healthy majority serves clients and keeps its leader, without the other nodes (§2)."),
     IDLE(Kind.PROGRESS, "Without new commands, the leader stays, and brings every voter up to date (§5.2, §5.3).");

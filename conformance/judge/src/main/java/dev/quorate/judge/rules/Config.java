@@ -21,7 +21,7 @@ public record Config(List<Integer> voters, List<Integer> outgoing) {
     }
 
     /** The configuration that an entry brings in, if any. */
-    static Optional<Config> in(Entry entry) {
+    public static Optional<Config> in(Entry entry) {
         return entry.voters().isEmpty() ? Optional.empty() : Optional.of(new Config(entry.voters(), entry.outgoing()));
     }
 

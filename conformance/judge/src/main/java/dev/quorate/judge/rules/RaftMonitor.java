@@ -276,7 +276,8 @@ final class RaftMonitor implements Monitor {
         }
         Leader leader = rules.lead(n.id, term, log);
         if (needsOwnVote) {
-            gives(n, n.id, term);
+            // Where a coordinator appoints the leader, only the term must be on disk.
+            gives(n, nodes.stream().anyMatch(voter -> voter.hasPromised(ANYBODY, term)) ? ANYBODY : n.id, term);
         }
         declare(committed);
         n.led = Math.max(n.led, term);
@@ -349,7 +350,7 @@ final class RaftMonitor implements Monitor {
     /** Whether a node has an entry from another one, and has not made it as a second leader of its term. */
     private boolean isCopy(Node n, Entry entry, Leader maker) {
         if (maker == null) {
-            return firstEntries.after(0).contains(entry);
+            return firstEntries.after(0).contains(entry) && !n.claims.containsKey(entry.term());
         }
         boolean isKnownCommand =
                 !entry.command().isEmpty() && maker.log.after(0).contains(entry);

@@ -115,6 +115,7 @@ class ExerciseTest {
         assertTrue(failure.contains("Figure 8") && failure.contains("see " + page), failure);
         assertTrue(failure.contains("commitIndex: yours"), failure);
         String data = Files.readString(page).replaceFirst("(?s).*id=\"data\">(.*?)</script>.*", "$1");
+        assertFalse(data.contains("#unserializable"), "the viewer cannot place such a node");
         List.of("Breaks OwnTerm", "AppendEntriesReply", "nextIndex")
                 .forEach(word -> assertTrue(data.contains(word), word));
         List.of("Ack", "lastApplied", "Heartbeat").forEach(word -> assertFalse(data.contains(word), word));
