@@ -159,5 +159,17 @@ class LostMessagesFillTheWindow(Node):
             self.reset_timer()
 
 
+class ReplyWaitsForTheNext(Node):
+    """Not from a report. A client is answered only when the next command is applied."""
+
+    held = None
+
+    def report(self, kind, **fields):
+        if kind == "Succeeded":
+            fields, self.held = self.held, fields
+        if fields is not None:
+            super().report(kind, **fields)
+
+
 main.__globals__["Node"] = globals()[sys.argv[2]]
 main()

@@ -17,6 +17,9 @@ final class Harms {
     private final Set<String> proposed = new HashSet<>();
     private final Set<String> refused = new HashSet<>();
 
+    /** A scenario may propose a command again. A refusal then holds for only one of the attempts. */
+    private final Set<String> repeated = new HashSet<>();
+
     private final List<Fact.Succeeded> succeeded = new ArrayList<>();
 
     /** The command at each index. If replicas diverge, the latest leader counts. */
@@ -26,7 +29,9 @@ final class Harms {
     private final long[] position = new long[Traits.MAX_NODES + 1];
 
     void proposed(String command) {
-        proposed.add(command);
+        if (!proposed.add(command)) {
+            repeated.add(command);
+        }
     }
 
     private void checkProposed(String command) {
@@ -102,7 +107,7 @@ final class Harms {
     }
 
     private Optional<Breach> falseRefusal(String command) {
-        return refused.contains(command) && applied.containsValue(command)
+        return refused.contains(command) && !repeated.contains(command) && applied.containsValue(command)
                 ? Optional.of(CommonRule.FINAL_REFUSALS.broken(
                         "%s is applied, although its client is told that it was refused", command))
                 : Optional.empty();

@@ -52,8 +52,8 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     /** A step that a node has taken, as part of the run's {@code event}-th event. See {@link ShownAsRaft} for its state. */
     record Taken(int event, Event at, Seen seen, Optional<Node> state) {}
 
-    /** An exception of the adapter. */
-    record Crash(Event event, Throwable thrown) {
+    /** An exception of the adapter, in an event that its code knows by this name. */
+    record Crash(Event event, String name, Throwable thrown) {
         /** Crashes with the same cause are reported once. Numbers and lists in a message differ from run to run. */
         String cause() {
             if (thrown instanceof Pipe.Failure) {
@@ -68,7 +68,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             String what = thrown instanceof Pipe.Failure
                     ? thrown.getMessage()
                     : thrown + Watchdog.placeOf(thrown.getStackTrace());
-            return "n%d, in \"%s\": %s".formatted(event.node(), event.kind(), what);
+            return "n%d, in \"%s\": %s".formatted(event.node(), name, what);
         }
     }
 
@@ -141,7 +141,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
                 host.adapter().close();
             }
         } catch (Exception | AssertionError | LinkageError e) {
-            crash = crash.or(() -> Optional.of(new Crash(new Event(Verb.START, host.id(), 0), e)));
+            crash = crash.or(() -> Optional.of(new Crash(new Event(Verb.START, host.id(), 0), Verb.START.word(), e)));
         }
         subject.watchdog().end();
     }
@@ -339,7 +339,8 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         } catch (BadInputException e) {
             throw nonsense(e.getMessage());
         } catch (Exception | AssertionError | LinkageError | VirtualMachineError e) {
-            crash = Optional.of(new Crash(event, e));
+            String name = event.letter() == null ? event.kind() : Letter.kindOf(ownText(event.letter()));
+            crash = Optional.of(new Crash(event, name, e));
         } finally {
             watchdog.end();
         }
@@ -362,6 +363,14 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
 
     Optional<ShownAsRaft> shownAsRaft(int node) {
         return hosts.get(node - 1).adapter() instanceof ShownAsRaft shown ? Optional.of(shown) : Optional.empty();
+    }
+
+    /** A message with the names of a student's code, or else its summary. */
+    String ownText(Letter letter) {
+        return shownAsRaft(letter.sender)
+                .flatMap(sender -> sender.message(letter.message))
+                .map(own -> Fact.describe(own).replaceFirst("from \\w+, to \\w+, ", ""))
+                .orElse(letter.text());
     }
 
     Subject subject() {

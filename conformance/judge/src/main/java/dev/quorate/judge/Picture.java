@@ -266,10 +266,7 @@ final class Picture {
     }
 
     private Value message(Letter letter) {
-        String text = run.shownAsRaft(letter.sender)
-                .flatMap(sender -> sender.message(letter.message))
-                .map(own -> Fact.describe(own).replaceFirst("from \\w+, to \\w+, ", ""))
-                .orElse(letter.text());
+        String text = run.ownText(letter);
         String type = Letter.kindOf(text);
         return Value.record(Map.of(
                 "type", Value.of(type),

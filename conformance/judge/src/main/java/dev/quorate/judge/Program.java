@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
@@ -16,7 +17,9 @@ import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Write;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -114,6 +117,11 @@ public final class Program implements Adapter.Factory, AutoCloseable {
                             && !mapping.getPath().isEmpty()
                     ? mapping.getPath().get(mapping.getPath().size() - 1).getFieldName()
                     : null;
+            if (e instanceof InvalidFormatException word && word.getTargetType().isEnum()) {
+                String known =
+                        Arrays.toString(word.getTargetType().getEnumConstants()).toLowerCase(Locale.ROOT);
+                throw new BadInputException("expected one of " + known + ", found " + shown(word.getValue()), e);
+            }
             String problem = e.getCause() instanceof IllegalArgumentException refusal
                     ? refusal.getMessage()
                     : field == null ? "a list has a wrong element" : "\"" + field + "\" is missing or wrong";

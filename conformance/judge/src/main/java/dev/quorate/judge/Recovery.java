@@ -57,6 +57,9 @@ final class Recovery {
 
     private int termTicks;
 
+    /** Whether the clients send no further commands. */
+    private boolean isWaiting;
+
     private Recovery(JudgedRun run, Rule rule, Ending lasting, int rounds) {
         this.run = run;
         this.rule = rule;
@@ -175,8 +178,16 @@ final class Recovery {
 
     private void ask(int node, int round) {
         if (rule != CommonRule.IDLE && round % 2 == 1 && NodeSet.has(running, node)) {
-            // Commands go on, because a leader may need one of its own term before it answers reads.
-            run.request(Verb.PROPOSE, node);
+            // Under a leader that stays, a command after a pause must not need a second one to push it.
+            isWaiting = rule == CommonRule.PROGRESS
+                    && run.ending().isIdle()
+                    && termTicks == round - 1
+                    && referee.monitor().configs().size() == 1
+                    && newCommand().isPresent();
+            if (!isWaiting) {
+                // A new leader may need a command of its own term before it answers reads.
+                run.request(Verb.PROPOSE, node);
+            }
             if (newCommand().isPresent() && lacksRead()) {
                 run.request(Verb.READ, node);
             }
@@ -272,7 +283,7 @@ final class Recovery {
         List<Integer> late = healthyVoters().stream()
                 .filter(node -> referee.position(node) < index)
                 .toList();
-        return late.isEmpty() ? Optional.empty() : broken("%s have not caught up", Entry.names(late));
+        return late.isEmpty() ? Optional.empty() : broken("%s did not catch up", Entry.names(late));
     }
 
     private Optional<Breach> broken(String pattern, String value) {
@@ -280,7 +291,8 @@ final class Recovery {
     }
 
     private String condition() {
-        return lasting.condition() + (rule == CommonRule.IDLE ? " or clients" : "");
+        return lasting.condition()
+                + (rule == CommonRule.IDLE ? " or clients" : isWaiting ? " or further commands" : "");
     }
 
     /**

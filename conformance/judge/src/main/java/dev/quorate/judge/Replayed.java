@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of playing one scenario.
  *
  * @param story the events that took place, each with what the nodes reported
- * @param problems the broken rules in their order, each as "Rule: what happened"; and a crash, if there was one
+ * @param problems the broken rules in their order, each as "Rule: what happened"; then a crash, or why it is undecided
  * @param missing the number of lines whose message was not sent, for example because the code has changed
  * @param page shows the run in a browser
  */
@@ -25,27 +26,31 @@ public record Replayed(Status status, String story, List<String> problems, int m
         Search.checkDeterministic(run);
         List<String> problems = problems(run, ignored);
         boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
-        Status status =
-                isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : passed(scenario, player, run);
-        boolean isBeyondTheJudge = (subject.traits().has(Design.NO_DISK) && scenario.has(Verb.RESTART))
-                || (subject.traits().has(Design.OTHER_QUORUMS) && status == Status.OK);
+        Optional<String> doubt = subject.traits().has(Design.NO_DISK) && scenario.has(Verb.RESTART)
+                ? Optional.of("the rules do not cover a restart without a disk")
+                : whyNotOk(scenario, player, run).filter(any -> problems.isEmpty());
+        Status status = isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : Status.OK;
+        doubt.ifPresent(why -> problems.add("Undecided: " + why));
         return new Replayed(
-                isBeyondTheJudge ? Status.UNDECIDED : status,
+                doubt.isPresent() ? Status.UNDECIDED : status,
                 ScenarioText.write(List.of(), run.scenario(), run.history()),
                 problems,
                 player.missing(),
                 Picture.save(run, ignored, folder, "replay"));
     }
 
-    /** If all of its messages are missing, or it leaves no quorum, the scenario was not really played. */
-    private static Status passed(Scenario scenario, Player player, JudgedRun run) {
+    private static Optional<String> whyNotOk(Scenario scenario, Player player, JudgedRun run) {
         long deliveries = scenario.lines().stream()
                 .filter(line -> line.verb() == Verb.DELIVER)
                 .count();
-        return (deliveries > 0 && player.missing() == deliveries)
-                        || !Recovery.isMinority(run, run.ending().minority())
-                ? Status.UNDECIDED
-                : Status.OK;
+        if (run.traits().has(Design.OTHER_QUORUMS)) {
+            return Optional.of("the rules cover only majorities");
+        } else if (deliveries > 0 && player.missing() == deliveries) {
+            return Optional.of("no message was delivered as written");
+        } else if (!Recovery.isMinority(run, run.ending().minority())) {
+            return Optional.of("the healthy nodes are no quorum");
+        }
+        return Optional.empty();
     }
 
     static List<String> problems(JudgedRun run, Collection<Rule> ignored) {

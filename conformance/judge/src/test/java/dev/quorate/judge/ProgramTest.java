@@ -93,7 +93,7 @@ class ProgramTest {
         assertRefused("status 3\nno disk", "sh", "-c", "echo no disk >&2; exit 3");
         assertRefused("must have \"version\": 1", "sh", "-c", "read -r line; echo '{\"id\":1,\"version\":2}'");
         assertRefused(
-                "\"delivery\" is missing or wrong",
+                "[datagrams, calls, connections, views], found post",
                 "sh",
                 "-c",
                 "read -r line; echo '" + HELLO.replace("calls", "post") + "'");
@@ -158,6 +158,18 @@ class ProgramTest {
                 List.of(Rule.Kind.PROGRESS),
                 judgement.causes().stream().map(cause -> cause.rule().kind()).toList(),
                 judgement.toString());
+    }
+
+    @Test
+    @Tag("long")
+    void aSingleCommandMustBeAnswered() {
+        assertEquals(
+                "after 400 ticks without faults or further commands, no client was told of success",
+                judgeVariant("ReplyWaitsForTheNext", 200_000)
+                        .causes()
+                        .get(0)
+                        .example()
+                        .what());
     }
 
     @Test

@@ -95,7 +95,7 @@ final class ExerciseCommand implements Callable<Integer> {
                 return Status.FAILED;
             }
         }
-        console.line("Your Raft has kept every rule in these runs. Another --seed tests other runs.");
+        console.line("Your Raft has kept every rule in these runs, with seed %d. Another --seed tests others.", seed);
         return Status.OK;
     }
 }

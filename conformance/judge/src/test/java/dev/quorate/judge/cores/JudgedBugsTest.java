@@ -26,7 +26,6 @@ class JudgedBugsTest extends PlantedBugsTest {
                 "raft-complete/commands-during-transfer",
                 "raft-complete/disloyal-pre-vote",
                 "raft-complete/no-flow-control",
-                "raft-complete/only-latest-configuration",
                 "raft-complete/removed-leader",
                 "raft-complete/slow-backtracking",
                 "raft-complete/standing-learner",
