@@ -51,7 +51,9 @@ final class Harms {
         if (leads && position[node] < fact.index()) {
             applied.subMap(position[node], false, fact.index(), true).clear();
         }
-        applied.putIfAbsent(fact.index(), fact.command());
+        if (leads || harm.isEmpty()) {
+            applied.putIfAbsent(fact.index(), fact.command());
+        }
         position[node] = fact.index();
         return harm.or(() -> falseRefusal(fact.command()));
     }

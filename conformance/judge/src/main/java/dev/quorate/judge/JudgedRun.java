@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * One run of a cluster of adapters, in lock step.
@@ -121,6 +122,13 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         try {
             for (int node = 1; node <= setup.nodes(); node++) {
                 at(new Event(Verb.START, node, 0));
+            }
+            if (IntStream.rangeClosed(1, setup.voters())
+                            .map(node -> referee.monitor().storedAt(node).log().size())
+                            .distinct()
+                            .count()
+                    > 1) {
+                throw nonsense("all first voters must start with the same entries");
             }
             if (delivery() == Delivery.VIEWS) {
                 partition(0);

@@ -8,6 +8,7 @@ import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
 import dev.quorate.judge.rules.Rule;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,8 @@ final class Recovery {
 
     /** The index that all healthy voters have applied. */
     private long slowest;
+
+    private int shortestLog;
 
     private int running;
     private int firstOfLastLetters;
@@ -178,7 +181,7 @@ final class Recovery {
 
     private void ask(int node, int round) {
         if (rule != CommonRule.IDLE && round % 2 == 1 && NodeSet.has(running, node)) {
-            // Under a leader that stays, a command after a pause must not need a second one to push it.
+            // Under a leader that stays, the answer to an applied command must not need another command.
             isWaiting = rule == CommonRule.PROGRESS
                     && run.ending().isIdle()
                     && termTicks == round - 1
@@ -233,13 +236,16 @@ final class Recovery {
     /** A voter that catches up gets more time, because a leader may send as little as one entry with each heartbeat. */
     private void watchSlowest(int round) {
         long now = healthyVoters().stream().mapToLong(referee::position).min().orElse(0);
-        if (now > slowest
-                && round + LAST_TICKS > deadline
-                && round < 4 * rounds
-                && now < newCommand().orElse(referee.newest())) {
+        IntSummaryStatistics logs = healthyVoters().stream()
+                .mapToInt(node -> referee.monitor().storedAt(node).log().size())
+                .summaryStatistics();
+        boolean catchesUp = (now > slowest && now < newCommand().orElse(referee.newest()))
+                || (logs.getMin() > shortestLog && logs.getMin() + 1 < logs.getMax());
+        if (catchesUp && round + LAST_TICKS > deadline && round < 4 * rounds) {
             deadline = round + LAST_TICKS;
         }
         slowest = now;
+        shortestLog = logs.getMin();
     }
 
     // What is demanded.
@@ -297,7 +303,7 @@ final class Recovery {
 
     /**
      * The index of the last command that all voters must apply without a new one. A leader without an entry of its own term
-     * cannot commit older ones (§5.4.2), so it owes only what it has applied.
+     * cannot commit older ones (§5.4.2), so it owes only what it has announced.
      */
     private long owedByLeader() {
         if (referee.latestTerm() != term || !healthyVoters().contains(referee.leader())) {
@@ -308,7 +314,7 @@ final class Recovery {
         while (index > 0 && log.get(index - 1).command().isEmpty()) {
             index--;
         }
-        return Math.max(index, referee.knownCommit(referee.leader()));
+        return Math.max(index, referee.lastAnnounced());
     }
 
     /** The index of the first command that was proposed in this phase, and is applied. */

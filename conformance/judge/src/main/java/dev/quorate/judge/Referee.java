@@ -1,6 +1,7 @@
 package dev.quorate.judge;
 
 import dev.quorate.judge.adapter.Entry;
+import dev.quorate.judge.adapter.RaftFacts;
 import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Design;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -79,6 +81,9 @@ final class Referee {
 
     private final Map<Integer, Read> reads = new HashMap<>();
 
+    /** For each term, the highest commit index that its leader has sent. */
+    private final Map<Long, Long> announced = new HashMap<>();
+
     private final Map<Long, Integer> leaders = new HashMap<>();
     private long latestTerm = Long.MIN_VALUE;
     private int lastAnswered;
@@ -124,7 +129,9 @@ final class Referee {
     /** A wrong disk matters only after a restart, unless the node has also forgotten its vote. A reply changes no node. */
     private boolean mayLeadTo(Noted earlier, Rule later) {
         Rule first = earlier.rule();
-        return (first.kind() == Rule.Kind.GUARD && first != CommonRule.SUCCESS_AFTER_COMMIT)
+        return (first.kind() == Rule.Kind.GUARD
+                        && first != CommonRule.SUCCESS_AFTER_COMMIT
+                        && later != RaftRule.VOTE_ON_DISK)
                 || (first.kind() == Rule.Kind.DISK && lastRestart >= earlier.events())
                 || (first == RaftRule.VOTE_ON_DISK && later == RaftRule.ONE_VOTE);
     }
@@ -212,6 +219,10 @@ final class Referee {
     private void count(int node, Fact fact) {
         if (fact instanceof Letter letter && letter.summary instanceof Summary.FromLeader message) {
             leads(node, message.term());
+            long commit = message instanceof RaftFacts.AppendEntries append
+                    ? append.leaderCommit()
+                    : message instanceof RaftFacts.Heartbeat beat ? beat.leaderCommit() : 0;
+            announced.merge(message.term(), commit, Math::max);
         } else if (fact instanceof Fact.Stored stored
                 && stored.write() instanceof Write.OfEntries write
                 && !isStarting) {
@@ -391,7 +402,12 @@ final class Referee {
         return harms.position(node);
     }
 
-    /** A lower bound of a node's commit index. A state machine may survive a restart, while that index does not. */
+    /** The index of the last command whose commit the latest leader has announced. */
+    long lastAnnounced() {
+        return Objects.requireNonNullElse(applied().floorKey(announced.getOrDefault(latestTerm, 0L)), 0L);
+    }
+
+    /** A commit index that a node has had since its start. A state machine may survive a restart, while that index does not. */
     long knownCommit(int node) {
         return NodeSet.has(applying, node) ? position(node) : 0;
     }

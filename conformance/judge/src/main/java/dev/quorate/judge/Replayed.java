@@ -28,7 +28,7 @@ public record Replayed(Status status, String story, List<String> problems, int m
         boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
         Optional<String> doubt = subject.traits().has(Design.NO_DISK) && scenario.has(Verb.RESTART)
                 ? Optional.of("the rules do not cover a restart without a disk")
-                : whyNotOk(scenario, player, run).filter(any -> problems.isEmpty());
+                : whyNotOk(scenario, player, run, ignored).filter(any -> problems.isEmpty());
         Status status = isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : Status.OK;
         doubt.ifPresent(why -> problems.add("Undecided: " + why));
         return new Replayed(
@@ -39,7 +39,8 @@ public record Replayed(Status status, String story, List<String> problems, int m
                 Picture.save(run, ignored, folder, "replay"));
     }
 
-    private static Optional<String> whyNotOk(Scenario scenario, Player player, JudgedRun run) {
+    private static Optional<String> whyNotOk(
+            Scenario scenario, Player player, JudgedRun run, Collection<Rule> ignored) {
         long deliveries = scenario.lines().stream()
                 .filter(line -> line.verb() == Verb.DELIVER)
                 .count();
@@ -49,6 +50,9 @@ public record Replayed(Status status, String story, List<String> problems, int m
             return Optional.of("no message was delivered as written");
         } else if (!Recovery.isMinority(run, run.ending().minority())) {
             return Optional.of("the healthy nodes are no quorum");
+        } else if (!ignored.contains(CommonRule.PROGRESS)
+                && run.referee().noted().stream().anyMatch(noted -> noted.rule().kind() == Rule.Kind.PROGRESS)) {
+            return Optional.of("an ignored stall has ended the run before progress was judged");
         }
         return Optional.empty();
     }

@@ -271,6 +271,17 @@ class RefereeTest {
     }
 
     @Test
+    void aWriteIsAlsoLostWhereTheLeaderHasANoOp() {
+        beginWith(Design.OTHER_QUORUMS);
+        n1LeadsWith(A);
+        sends(2, 3, new Heartbeat(2, 0));
+        saw(2, new Fact.Applied(2, "c2"));
+        saw(1, new Fact.Applied(1, "c1"));
+        saw(1, new Fact.Succeeded(1, "c1"));
+        assertBroken("Durability");
+    }
+
+    @Test
     void aWriteThatOnlyAFollowerLacksIsNotLost() {
         n1LeadsWith(A);
         n2Overwrites();

@@ -49,7 +49,7 @@ public record Traits(Delivery delivery, Set<Feature> features, List<Integer> siz
     public enum Design {
         /** A configuration takes effect when it is applied, as in etcd. From its first change on, a run is judged by harm and progress alone. */
         APPLIED_CONFIGURATIONS,
-        /** Nodes store entries or a snapshot as they start. No leader has made these, but every leader has them. They hold no command, and their term is before the first election. */
+        /** Nodes store entries or a snapshot as they start. No leader has made these, and all first voters have them. They hold no command, and their term is before the first election. */
         FIRST_ENTRIES,
         /** A node has only its memory. Its writes report what is in that, and need no flush. Restarts are not judged. */
         NO_DISK,

@@ -13,9 +13,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +39,14 @@ final class Hints {
     /** The first difference for each method and set of fields. */
     private final Map<String, Hint> found = new LinkedHashMap<>();
 
+    private record Link(NodeId from, NodeId to) {}
+
+    /** The links that have carried entries since their last heartbeat. Only idle ones need another. */
+    private final Set<Link> busy = new HashSet<>();
+
+    /** The commit index at a link's last heartbeat. As long as it rises, it may do so in small steps. */
+    private final Map<Link, Integer> commits = new HashMap<>();
+
     void compare(List<NodeId> nodes, Node before, Event event, Node after, List<StudentNode.Sent> letters) {
         if (stepsLeft == 0) {
             return;
@@ -54,11 +65,16 @@ final class Hints {
         }
         List<Message> sent = letters.stream().map(StudentNode.Sent::message).toList();
         List<Message> lawful = new ArrayList<>(spec.messages());
-        if (sent.stream().anyMatch(Message.AppendEntries.class::isInstance)) {
+        boolean maySkip =
+                event instanceof Event.SendAppendEntries beat && busy.remove(new Link(beat.node(), beat.peer()));
+        if (maySkip || sent.stream().anyMatch(Message.AppendEntries.class::isInstance)) {
             lawful.removeIf(Message.AppendEntries.class::isInstance);
             sent.forEach(message -> {
                 if (message instanceof Message.AppendEntries m) {
                     lawful.add(fromLog(m, after));
+                    if (!(event instanceof Event.SendAppendEntries)) {
+                        busy.add(new Link(m.from(), m.to()));
+                    }
                 }
             });
         }
@@ -131,7 +147,7 @@ final class Hints {
     }
 
     /** The lawful commit index that is nearest to the student's. It may be on disk, and a leader may wait until its next heartbeat. */
-    private static int commitIndex(Raft raft, Event event, Node theirs, Node spec) {
+    private int commitIndex(Raft raft, Event event, Node theirs, Node spec) {
         if (event instanceof Event.Restart) {
             return theirs.commitIndex();
         } else if (spec.role() != Role.LEADER) {
@@ -147,7 +163,10 @@ final class Hints {
                 .state()
                 .commitIndex();
         Collection<Integer> matches = spec.matchIndex().values();
-        boolean isDue = event instanceof Event.SendAppendEntries && possible == Collections.max(matches);
+        boolean isDue = event instanceof Event.SendAppendEntries beat
+                && Objects.equals(
+                        commits.put(new Link(beat.node(), beat.peer()), theirs.commitIndex()), theirs.commitIndex())
+                && possible == Collections.max(matches);
         // An entry that every server has is committed, whatever its term (§5.4.2).
         return isDue ? possible : Math.min(theirs.commitIndex(), Math.max(possible, Collections.min(matches)));
     }

@@ -170,7 +170,8 @@ class RaftRules {
             boolean hasOtherLog =
                     votesIn(t).stream().anyMatch(v -> v.candidate == c && !v.last.equals(Position.end(log)));
             throw RaftRule.ELECTED.broken(
-                    "n%d leads term %d, but of %s only %s have voted for it" + (hasOtherLog ? " with this log" : ""),
+                    "n%d leads term %d without a quorum of %s: only %s have voted for it"
+                            + (hasOtherLog ? " with this log" : ""),
                     c,
                     t,
                     latest(log),

@@ -78,6 +78,11 @@ record Variant(String name, List<Patch> patches) {
                     OWN_TERM,
                     "(termAt(match) == currentTerm || copies > peers.size()) &&"),
             DECREMENT.and(ONE_ENTRY),
+            of(
+                            "an old message lowers commitIndex",
+                            "commitIndex = Math.max(commitIndex,",
+                            "if (m.leaderCommit() > commitIndex) commitIndex = (")
+                    .and(ONE_ENTRY),
             PAPER);
 
     static final Mistake FIGURE_8 = mistake(SAFETY, "commits an entry of an old term", OWN_TERM, "");
