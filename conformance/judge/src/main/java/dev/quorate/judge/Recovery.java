@@ -2,16 +2,19 @@ package dev.quorate.judge;
 
 import dev.quorate.judge.Ending.Fault;
 import dev.quorate.judge.adapter.Entry;
+import dev.quorate.judge.adapter.RaftFacts;
 import dev.quorate.judge.adapter.Traits.Delivery;
 import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
+import dev.quorate.judge.rules.Monitor;
 import dev.quorate.judge.rules.Rule;
-import java.util.IntSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -45,12 +48,11 @@ final class Recovery {
     private int old;
 
     private final int rounds;
-    private int deadline;
 
-    /** The index that all healthy voters have applied. */
-    private long slowest;
+    /** Where in its log a leader has tried to continue with a follower. */
+    private record Probe(int follower, long term, long index) {}
 
-    private int shortestLog;
+    private final Set<Probe> probes = new HashSet<>();
 
     private int running;
     private int firstOfLastLetters;
@@ -68,7 +70,7 @@ final class Recovery {
         this.rule = rule;
         this.lasting = lasting;
         this.rounds = rounds;
-        deadline = rounds;
+
         referee = run.referee();
         old = run.lastNumber();
         running = NodeSet.all(run.setup().nodes()) & ~(lasting.fault() == Fault.DOWN ? lasting.minority() : 0);
@@ -89,7 +91,9 @@ final class Recovery {
 
     private static boolean keeps(JudgedRun run, Rule rule, Ending lasting) {
         Recovery phase = new Recovery(run, rule, lasting, run.subject().recoveryTicks());
-        Optional<Breach> stall = phase.play().filter(any -> run.referee().isMonitoring());
+        // With each heartbeat, a leader may go back by only one entry, or send only one.
+        Optional<Breach> stall = phase.play(phase.rounds + 2 * phase.longestLog())
+                .filter(any -> run.referee().isMonitoring());
         stall.ifPresent(breach -> run.referee().note(breach, phase.lastMessages()));
         return stall.isEmpty();
     }
@@ -97,7 +101,7 @@ final class Recovery {
     /** Ends the faults for a short while, so that differences between the nodes show. */
     static void allow(JudgedRun run) {
         run.heals(Ending.PLAIN);
-        new Recovery(run, CommonRule.PROGRESS, Ending.PLAIN, TICKS / 16).play();
+        new Recovery(run, CommonRule.PROGRESS, Ending.PLAIN, TICKS / 16).play(TICKS / 16);
     }
 
     /** Whether the other nodes are a quorum, whichever configuration each of them believes in. */
@@ -105,11 +109,16 @@ final class Recovery {
         if (run.traits().has(Design.OTHER_QUORUMS)) {
             return nodes == 0;
         }
+        // A removed node may stop when it has applied that, while others still follow an older configuration.
+        Monitor monitor = run.referee().monitor();
+        int staying = nodes != 0 && run.traits().has(Design.APPLIED_CONFIGURATIONS)
+                ? members(monitor)
+                : NodeSet.all(run.setup().nodes());
         return run.referee().configsWithout(nodes).stream()
-                .allMatch(config -> config.isQuorum(node -> !NodeSet.has(nodes, node)));
+                .allMatch(config -> config.isQuorum(node -> NodeSet.has(staying & ~nodes, node)));
     }
 
-    private Optional<Breach> play() {
+    private Optional<Breach> play(int deadline) {
         if (run.delivery() == Delivery.VIEWS) {
             run.execute(Verb.PARTITION, Event.ALL, lasting.minority());
         } else {
@@ -137,7 +146,6 @@ final class Recovery {
                 ask(node, round);
             }
             watchTerm();
-            watchSlowest(round);
         }
         return missing();
     }
@@ -148,11 +156,11 @@ final class Recovery {
         for (int node : nodes) {
             run.execute(Verb.TICK, node, 0);
             if (!isInStep) {
-                deliver(run, this::arrives);
+                deliver();
             }
         }
         for (int i = 0; isInStep && i < nodes.size(); i++) {
-            deliver(run, this::arrives);
+            deliver();
         }
     }
 
@@ -175,8 +183,12 @@ final class Recovery {
 
     /** Removed nodes may disturb the others for ever, so an operator shuts them down (thesis, section 4.2.3). */
     private void stopRemovedNodes() {
-        running &= NodeSet.of(referee.monitor().config().members())
-                | NodeSet.of(referee.monitor().leadersConfig().members());
+        running &= members(referee.monitor());
+    }
+
+    private static int members(Monitor monitor) {
+        return NodeSet.of(monitor.config().members())
+                | NodeSet.of(monitor.leadersConfig().members());
     }
 
     private void ask(int node, int round) {
@@ -194,25 +206,36 @@ final class Recovery {
             if (newCommand().isPresent() && lacksRead()) {
                 run.request(Verb.READ, node);
             }
-            deliver(run, this::arrives);
+            deliver();
         }
     }
 
     /** Delivers the messages between some nodes, oldest first, and those that follow from them. */
     static void deliverAmong(JudgedRun run, int nodes) {
-        deliver(run, letter -> isAmong(letter, nodes));
+        deliver(run, letter -> isAmong(letter, nodes), letter -> false);
     }
 
     private static boolean isAmong(Letter letter, int nodes) {
         return NodeSet.has(nodes, letter.receiver) && NodeSet.has(nodes, letter.sender);
     }
 
-    private static void deliver(JudgedRun run, Predicate<Letter> arrives) {
-        for (int count = 0; count < MAX_DELIVERIES; count++) {
+    /** As long as a leader gets on with repairing a log, no time passes. */
+    private void deliver() {
+        deliver(
+                run,
+                this::arrives,
+                letter -> letter.summary instanceof RaftFacts.AppendEntries m
+                        && probes.add(new Probe(letter.receiver, m.term(), m.prevLogIndex())));
+    }
+
+    private static void deliver(JudgedRun run, Predicate<Letter> arrives, Predicate<Letter> isNews) {
+        int sinceNews = 0;
+        for (int count = 0; sinceNews < MAX_DELIVERIES && count < 200 * MAX_DELIVERIES; count++) {
             Optional<Letter> next = run.inTransit().stream().filter(arrives).findFirst();
             if (next.isEmpty()) {
                 return;
             }
+            sinceNews = isNews.test(next.get()) ? 0 : sinceNews + 1;
             run.deliver(next.get());
         }
     }
@@ -233,19 +256,11 @@ final class Recovery {
         }
     }
 
-    /** A voter that catches up gets more time, because a leader may send as little as one entry with each heartbeat. */
-    private void watchSlowest(int round) {
-        long now = healthyVoters().stream().mapToLong(referee::position).min().orElse(0);
-        IntSummaryStatistics logs = healthyVoters().stream()
+    private int longestLog() {
+        return NodeSet.list(running).stream()
                 .mapToInt(node -> referee.monitor().storedAt(node).log().size())
-                .summaryStatistics();
-        boolean catchesUp = (now > slowest && now < newCommand().orElse(referee.newest()))
-                || (logs.getMin() > shortestLog && logs.getMin() + 1 < logs.getMax());
-        if (catchesUp && round + LAST_TICKS > deadline && round < 4 * rounds) {
-            deadline = round + LAST_TICKS;
-        }
-        slowest = now;
-        shortestLog = logs.getMin();
+                .max()
+                .orElse(0);
     }
 
     // What is demanded.

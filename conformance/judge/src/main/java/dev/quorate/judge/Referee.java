@@ -177,15 +177,26 @@ final class Referee {
             try {
                 checkRules(node, fact, clock);
             } catch (Breach breach) {
-                isMonitoring = false;
                 // A false acknowledgement earlier in this step comes first.
                 monitor.stepEnded(node);
-                note(breach);
+                stopRules(breach);
             }
         }
         checkHarm(node, fact).ifPresent(this::note);
         mayHaveLost |= fact instanceof Fact.Applied || fact instanceof Fact.Succeeded;
         count(node, fact);
+    }
+
+    private void stopRules(Breach breach) {
+        boolean isJoint = trusting.configs().stream()
+                .anyMatch(config -> !config.outgoing().isEmpty());
+        if (breach.rule() == RaftRule.ESTABLISHED && isJoint) {
+            // The paper's joint consensus (§6) waits for no commit, but the proof of the rules needs one.
+            monitor = trusting;
+        } else {
+            isMonitoring = false;
+            note(breach);
+        }
     }
 
     /** A node has reported all facts of its step. */

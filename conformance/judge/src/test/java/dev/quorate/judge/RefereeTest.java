@@ -356,6 +356,19 @@ class RefereeTest {
     }
 
     @Test
+    void aSingleChangeMustWaitForTheLeadersFirstCommit() {
+        n1LeadsWith(Entry.config(1, List.of(1, 2)));
+        assertBroken("Established");
+    }
+
+    @Test
+    void aJointChangeNeedNotWait() {
+        n1LeadsWith(new Entry(1, "", List.of(1, 2), List.of(1, 2, 3)));
+        assertBroken();
+        assertTrue(referee.isOutsideTheRules());
+    }
+
+    @Test
     void appliedConfigurationsAreJudgedByHarmFromTheFirstChangeOn() {
         beginWith(Design.APPLIED_CONFIGURATIONS);
         Entry change = Entry.config(1, List.of(1, 2, 3, 5));
