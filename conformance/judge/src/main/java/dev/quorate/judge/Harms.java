@@ -1,9 +1,11 @@
 package dev.quorate.judge;
 
+import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Compares what state machines apply and what clients are told. That needs no knowledge of the protocol. */
 final class Harms {
@@ -59,21 +62,20 @@ final class Harms {
     }
 
     /** A success that the latest leader has passed without applying it. If only another node lacks it, the cluster still has it. */
-    Optional<Breach> loss(int leader) {
+    Optional<Breach> loss(int leader, Supplier<List<Entry>> itsLog) {
         return succeeded.stream()
                 .filter(told ->
                         told.index() <= position[leader] && !told.command().equals(applied.get(told.index())))
-                .findFirst()
                 .map(told -> applied.containsValue(told.command())
+                                || itsLog.get().stream()
+                                        .skip(position[leader])
+                                        .anyMatch(entry -> entry.command().equals(told.command()))
                         ? CommonRule.SUCCESS_AFTER_COMMIT.broken(
-                                "%s has succeeded at index %d, but is applied at another one",
-                                told.command(), told.index())
+                                "%s has succeeded at index %d, but is at another one", told.command(), told.index())
                         : CommonRule.DURABILITY.broken(
                                 "%s is lost: it has succeeded at index %d, where the leader n%d has applied %s",
-                                told.command(),
-                                told.index(),
-                                leader,
-                                applied.getOrDefault(told.index(), "no command")));
+                                told.command(), told.index(), leader, applied.getOrDefault(told.index(), "no command")))
+                .min(Comparator.comparing(breach -> breach.rule() != CommonRule.DURABILITY));
     }
 
     private Optional<Breach> divergence(int node, Fact.Applied fact) {

@@ -194,11 +194,13 @@ final class Recovery {
     private void ask(int node, int round) {
         if (rule != CommonRule.IDLE && round % 2 == 1 && NodeSet.has(running, node)) {
             // Under a leader that stays, the answer to an applied command must not need another command.
-            isWaiting = rule == CommonRule.PROGRESS
+            // Only if all have applied it at once, because a client may time out behind a backlog.
+            isWaiting = (isWaiting || round <= 5)
+                    && rule == CommonRule.PROGRESS
                     && run.ending().isIdle()
                     && termTicks == round - 1
                     && referee.monitor().configs().size() == 1
-                    && newCommand().isPresent();
+                    && newCommand().filter(index -> behind(index).isEmpty()).isPresent();
             if (!isWaiting) {
                 // A new leader may need a command of its own term before it answers reads.
                 run.request(Verb.PROPOSE, node);

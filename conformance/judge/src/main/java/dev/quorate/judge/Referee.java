@@ -188,10 +188,7 @@ final class Referee {
     }
 
     private void stopRules(Breach breach) {
-        boolean isJoint = trusting.configs().stream()
-                .anyMatch(config -> !config.outgoing().isEmpty());
-        if (breach.rule() == RaftRule.ESTABLISHED && isJoint) {
-            // The paper's joint consensus (§6) waits for no commit, but the proof of the rules needs one.
+        if (breach.pattern().equals(Monitor.EARLY_JOINT_CHANGE)) {
             monitor = trusting;
         } else {
             isMonitoring = false;
@@ -206,7 +203,7 @@ final class Referee {
         wrongSuccess = Optional.empty();
         if (mayHaveLost) {
             mayHaveLost = false;
-            harms.loss(leader()).ifPresent(this::note);
+            harms.loss(leader(), () -> trusting.storedAt(leader()).log()).ifPresent(this::note);
         }
     }
 

@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -320,6 +322,32 @@ class JudgeTest {
         assertEquals(
                 List.of("Availability: " + example.what()),
                 quick(unanimous).replay(example.file()).problems());
+    }
+
+    @Test
+    @Tag("long")
+    void aLeaderMayGoBackByOneEntryWithEachHeartbeat() throws IOException {
+        Adapter.Factory slow = host -> new SmallRaft(host) {
+            @Override
+            void onAppended() {}
+
+            @Override
+            void onRefusal(int follower) {
+                next.merge(follower, -1, Integer::sum);
+            }
+        };
+        String election = """
+                timeout n1
+                deliver n1->n2 RequestVote term %1$d, lastLogIndex %2$d, lastLogTerm %3$d
+                deliver n2->n1 Vote term %1$d
+                """;
+        String commands = IntStream.rangeClosed(1, 450)
+                .mapToObj(number -> "propose n1 c" + number + "\n")
+                .collect(Collectors.joining());
+        Replayed replayed = replay(
+                slow, election.formatted(1, 0, 0) + commands + "restart n1\n" + election.formatted(2, 450, 1) + "heal");
+        assertEquals(List.of(), replayed.problems());
+        assertEquals(0, replayed.missing());
     }
 
     @Test

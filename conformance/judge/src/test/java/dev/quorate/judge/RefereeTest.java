@@ -333,8 +333,17 @@ class RefereeTest {
     }
 
     @Test
+    void aSecondVoteIsNotBlamedOnTheDisk() {
+        n1LeadsWith();
+        asks(3, 1, 0, 0);
+        votes(2, 3, 1);
+        assertBroken("OneVote");
+    }
+
+    @Test
     void aLaterBreachIsMarked() {
         n1LeadsWith();
+        stores(2, new StoreTerm(1, 0));
         asks(3, 1, 0, 0);
         votes(2, 3, 1);
         assertBroken("VoteOnDisk", "OneVote");

@@ -36,7 +36,7 @@ class SmallRaft implements Adapter {
     int lastCommand;
     private int ticksLeft;
     private final Set<Integer> votes = new HashSet<>();
-    private final Map<Integer, Integer> next = new HashMap<>();
+    final Map<Integer, Integer> next = new HashMap<>();
     private final Map<Integer, Integer> match = new HashMap<>();
 
     SmallRaft(Host host) {
@@ -68,8 +68,12 @@ class SmallRaft implements Adapter {
     public void propose(String command) {
         if (leads) {
             write(log.size(), Entry.of(term, command));
-            peers().forEach(this::replicate);
+            onAppended();
         }
+    }
+
+    void onAppended() {
+        peers().forEach(this::replicate);
     }
 
     @Override
@@ -94,9 +98,13 @@ class SmallRaft implements Adapter {
         } else if (message instanceof Ack m && leads) {
             onAck(from, (int) m.index());
         } else if (message.equals(REFUSAL) && leads) {
-            next.put(from, match.getOrDefault(from, 0) + 1);
-            replicate(from);
+            onRefusal(from);
         }
+    }
+
+    void onRefusal(int follower) {
+        next.put(follower, match.getOrDefault(follower, 0) + 1);
+        replicate(follower);
     }
 
     private void onRequestVote(int candidate, RequestVote m) {

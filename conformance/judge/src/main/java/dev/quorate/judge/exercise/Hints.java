@@ -123,7 +123,11 @@ final class Hints {
                 && reply.granted()
                 && reply.term() == before.currentTerm()
                 && before.role() == Role.CANDIDATE;
-        Node ours = isVote && !before.votesGranted().contains(event.node()) ? spec.withRole(theirs.role()) : spec;
+        boolean countsElsewhere = !before.votesGranted().contains(event.node())
+                || (theirs.role() == Role.LEADER
+                        && theirs.votesGranted().size() <= 1
+                        && before.votesGranted().size() == 1);
+        Node ours = isVote && countsElsewhere ? spec.withRole(theirs.role()) : spec;
         boolean hasOtherVotes =
                 ours.role() == Role.CANDIDATE && !ours.votesGranted().containsAll(theirs.votesGranted());
         Map<NodeId, Integer> matches = theirs.matchIndex().entrySet().stream()

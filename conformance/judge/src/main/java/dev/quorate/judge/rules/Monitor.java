@@ -14,6 +14,9 @@ import java.util.function.Consumer;
  * adapter's report makes no sense.
  */
 public interface Monitor {
+    /** The pattern of a breach that is no fault: the paper's joint consensus (§6) waits for no commit, but the proof needs one. */
+    String EARLY_JOINT_CHANGE = "a joint change comes before the leader's first commit";
+
     /**
      * What a node has stored, for pictures.
      *

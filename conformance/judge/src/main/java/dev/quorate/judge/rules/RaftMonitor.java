@@ -49,6 +49,8 @@ final class RaftMonitor implements Monitor {
         /** Its latest vote or promise. */
         RaftFacts.StoreTerm given = new RaftFacts.StoreTerm(0, ANYBODY);
 
+        boolean hasRestartedSince;
+
         /** What it has acknowledged in this step without having it. It may still write it. */
         Optional<Log> unwritten = Optional.empty();
 
@@ -170,7 +172,14 @@ final class RaftMonitor implements Monitor {
         // Unless a rule is broken, a snapshot stands for committed entries.
         n.take(write, Stream.concat(Stream.of(committed), nodes.stream().map(other -> other.log)));
         n.disk = hasDisks ? n.disk : n.log;
-        if (write instanceof RaftFacts.StoreTerm) {
+        if (write instanceof RaftFacts.StoreTerm w) {
+            if (w.votedFor() != 0
+                    && w.term() == n.given.term()
+                    && n.given.votedFor() != ANYBODY
+                    && !n.hasRestartedSince) {
+                // The disk is not to blame if a node replaces a vote that it still knows.
+                rules.checkOneVote(n.id, w.votedFor(), w.term());
+            }
             checkVoteOnDisk(n, "n%d has voted in term %d, but then stores term %d and %s");
             return;
         } else if (write instanceof RaftFacts.StoreSnapshot w) {
@@ -215,6 +224,7 @@ final class RaftMonitor implements Monitor {
     @Override
     public void restarted(int node) {
         node(node).log = node(node).disk;
+        node(node).hasRestartedSince = true;
     }
 
     // Elections
@@ -246,6 +256,7 @@ final class RaftMonitor implements Monitor {
     private void gives(Node n, int candidate, long term) {
         if (term > n.given.term()) {
             n.given = new RaftFacts.StoreTerm(term, candidate);
+            n.hasRestartedSince = false;
             checkVoteOnDisk(n, "n%d votes in term %d, but its disk has term %d and %s");
         }
     }

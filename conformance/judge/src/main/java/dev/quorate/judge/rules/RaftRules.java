@@ -203,6 +203,9 @@ class RaftRules {
             throw RaftRule.ONE_AT_A_TIME.broken(
                     "n%d changes the voters to %s, but the change at index %d is not committed",
                     leader.node, config, leader.since);
+        } else if (leader.committed == 0
+                && !(config.outgoing().isEmpty() && leader.config.outgoing().isEmpty())) {
+            throw RaftRule.ESTABLISHED.broken(Monitor.EARLY_JOINT_CHANGE);
         } else if (leader.committed == 0) {
             throw RaftRule.ESTABLISHED.broken(
                     "n%d changes the voters to %s, but has committed nothing in term %d",

@@ -77,6 +77,13 @@ record Variant(String name, List<Patch> patches) {
                     "commits an old entry that all have",
                     OWN_TERM,
                     "(termAt(match) == currentTerm || copies > peers.size()) &&"),
+            of(
+                            "only its own vote is in votesGranted",
+                            "extends Node {",
+                            "$0 java.util.Set<String> others = new java.util.HashSet<>();")
+                    .and("votesGranted.clear();", "$0 others.clear();")
+                    .and("votesGranted.add(m.from());", "others.add(m.from());")
+                    .and("isMajority(votesGranted.size())", "isMajority(others.size() + 1)"),
             DECREMENT.and(ONE_ENTRY),
             of(
                             "an old message lowers commitIndex",
