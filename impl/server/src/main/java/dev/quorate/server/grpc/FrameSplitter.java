@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,31 +22,31 @@ final class FrameSplitter extends ByteToMessageDecoder {
     /** The preface has a space there, which is no type. */
     static final int TYPE_OFFSET = 3;
 
-    /** Until the turn ends, their refusals wait in a queue that nothing counts. */
-    private static final int CALLS_PER_TURN = 1_000;
-
     /** The protocol's default, which the library does not raise. */
     private static final int MAX_PAYLOAD_BYTES = 16 << 10;
 
-    /** Twice the window of flow control. Go's client gives up a connection whose socket stays full. */
-    static final int READ_AHEAD_BYTES = 2 << 20;
-
+    private final Crowd crowd;
     private final long turnNanos;
     private final LongSupplier nanos;
     private boolean hadPreface;
     private long busyNanos;
+    private int calls;
+    private boolean isPaused;
+    private boolean hasWaited;
 
-    FrameSplitter(long turnNanos, LongSupplier nanos) {
+    FrameSplitter(Crowd crowd, long turnNanos, LongSupplier nanos) {
+        this.crowd = crowd;
         this.turnNanos = turnNanos;
         this.nanos = nanos;
+        setCumulator(NettyChannels::cumulate);
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (isPaused() && in.readableBytes() > READ_AHEAD_BYTES) {
+        if (!mayRead()) {
             context.channel().config().setAutoRead(false);
         }
-        if (isPaused() || in.readableBytes() < HEADER_BYTES) {
+        if (isPaused || in.readableBytes() < HEADER_BYTES) {
             return;
         }
         int length = hadPreface ? HEADER_BYTES + in.getUnsignedMedium(in.readerIndex()) : PREFACE_BYTES;
@@ -56,31 +55,47 @@ final class FrameSplitter extends ByteToMessageDecoder {
         } else if (in.readableBytes() >= length) {
             hadPreface = true;
             boolean isCall = in.getByte(in.readerIndex() + TYPE_OFFSET) == Http2FrameTypes.HEADERS;
+            if (isCall && ++calls > crowd.maxCalls(hasWaited)) {
+                pause(context);
+                return;
+            }
             long start = nanos.getAsLong();
             // In the pool, each frame that stays could keep a whole chunk. Long requests would crowd the heap.
             ByteBuf frame = length > MAX_PAYLOAD_BYTES ? Unpooled.directBuffer(length) : Unpooled.buffer(length);
             context.fireChannelRead(frame.writeBytes(in, length));
-            busyNanos += Math.max(nanos.getAsLong() - start, isCall ? turnNanos / CALLS_PER_TURN : 0);
-            if (isPaused()) {
-                // Unlike an ordinary task, this one runs only after the thread has read its sockets.
-                var unused = context.executor().schedule(() -> resume(context), 0, TimeUnit.NANOSECONDS);
+            busyNanos += nanos.getAsLong() - start;
+            if (busyNanos >= turnNanos) {
+                pause(context);
             }
         }
     }
 
-    private boolean isPaused() {
-        return busyNanos >= turnNanos;
+    private void pause(ChannelHandlerContext context) {
+        isPaused = true;
+        crowd.awaitTurn(context.executor(), () -> resume(context));
+        context.channel().config().setAutoRead(mayRead());
+    }
+
+    private boolean mayRead() {
+        return !isPaused || actualReadableBytes() <= crowd.maxReadAhead();
+    }
+
+    private void prepareTurn(boolean afterPause) {
+        busyNanos = 0;
+        calls = 0;
+        isPaused = false;
+        hasWaited = afterPause;
     }
 
     private void resume(ChannelHandlerContext context) {
         if (context.channel().isActive()) {
-            busyNanos = 0;
+            prepareTurn(true);
             try {
                 channelRead(context, Unpooled.EMPTY_BUFFER);
             } catch (Exception e) {
                 context.fireExceptionCaught(e);
             }
-            context.channel().config().setAutoRead(actualReadableBytes() <= READ_AHEAD_BYTES);
+            context.channel().config().setAutoRead(mayRead());
             channelReadComplete(context);
         }
     }
@@ -88,11 +103,11 @@ final class FrameSplitter extends ByteToMessageDecoder {
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         discardSomeReadBytes();
-        if (isPaused()) {
+        if (isPaused) {
             // If the library heard of it, it would also read more.
             context.pipeline().flush();
         } else {
-            busyNanos = 0;
+            prepareTurn(false);
             context.fireChannelReadComplete();
         }
     }

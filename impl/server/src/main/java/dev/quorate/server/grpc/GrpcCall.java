@@ -100,6 +100,9 @@ final class GrpcCall implements Call {
             server.hold(memory, bytes(begun, headers));
             events.receiver = called.begin().apply(this);
         });
+        if (hasEnded) {
+            server.crowd.countRefusal(on.eventLoop());
+        }
         begun.request(Integer.MAX_VALUE);
         return events;
     }
@@ -231,6 +234,9 @@ final class GrpcCall implements Call {
 
         @Override
         public void onCancel() {
+            if (connection.isActive()) {
+                server.crowd.countRefusal(connection.eventLoop());
+            }
             onComplete();
         }
 

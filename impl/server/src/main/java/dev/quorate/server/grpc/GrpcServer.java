@@ -87,6 +87,7 @@ public final class GrpcServer implements AutoCloseable {
     final SharedMemory requests = new SharedMemory(MAX_HELD);
     final SharedMemory streams = new SharedMemory(MAX_HELD);
     final SharedMemory watches = new SharedMemory(MAX_HELD);
+    final Crowd crowd = new Crowd();
 
     /** The library listens here, where there is no socket, and takes what arrives for an accepted connection. */
     private final LocalServerChannel entrance = new LocalServerChannel();
@@ -212,7 +213,7 @@ public final class GrpcServer implements AutoCloseable {
         } else {
             channel.pipeline()
                     .addFirst(new UnsentLimit())
-                    .addLast(new FrameSplitter(turnNanos, System::nanoTime))
+                    .addLast(new FrameSplitter(crowd, turnNanos, System::nanoTime))
                     .addLast(new FrameLimits(MAX_CALLS, why -> abort(channel, why)));
             entrance.pipeline().fireChannelRead(channel);
         }

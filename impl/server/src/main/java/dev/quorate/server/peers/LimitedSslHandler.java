@@ -40,6 +40,7 @@ final class LimitedSslHandler extends SslHandler {
 
     LimitedSslHandler(SSLEngine engine) {
         super(engine);
+        setCumulator(NettyChannels::cumulate);
         ticketBytes = engine.getUseClientMode() ? MAX_TICKET_BYTES : 0;
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.server.peers;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -13,6 +14,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.net.InetSocketAddress;
@@ -63,6 +65,23 @@ public final class NettyChannels {
                 setUp.accept(channel);
             }
         };
+    }
+
+    /** Adds input to a decoder's buffer. Netty's own way keeps up to a megabyte that is decoded, for each connection. */
+    public static ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf old, ByteBuf input) {
+        if (!old.isReadable() || old.readerIndex() <= old.readableBytes()) {
+            return ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, old, input);
+        }
+        try {
+            ByteBuf both = allocator
+                    .buffer(old.readableBytes() + input.readableBytes())
+                    .writeBytes(old)
+                    .writeBytes(input);
+            old.release();
+            return both;
+        } finally {
+            input.release();
+        }
     }
 
     static void send(ChannelOutboundInvoker channel, Frame frame) {

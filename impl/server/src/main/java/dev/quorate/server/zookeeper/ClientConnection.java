@@ -7,12 +7,14 @@ import dev.quorate.server.peers.TlsContext;
 import dev.quorate.zookeeper.Identity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
@@ -54,6 +56,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Linux reports progress only when a third of this has left. With its own 4 MB, a slow reader would seem dead. */
     private static final int SOCKET_BYTES = 128 << 10;
+
+    /** Nothing counts short replies once they are encoded, so few may wait for the socket. */
+    private static final WriteBufferWaterMark ENCODED = new WriteBufferWaterMark(32 << 10, 64 << 10);
+
+    /** All of one read becomes packets, and short ones take four times their length. */
+    private static final int READ_BYTES = 16 << 10;
+
+    private static final int READS_IN_A_ROW = 64;
 
     /** After its requests have taken this long, a connection lets the others go first. */
     private static final long TURN_NANOS = 10_000_000;
@@ -121,6 +131,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext context) {
         channel = context.channel();
         channel.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BYTES);
+        channel.config().setWriteBufferWaterMark(ENCODED);
+        channel.config()
+                .setRecvByteBufAllocator(
+                        new AdaptiveRecvByteBufAllocator(64, 2 << 10, READ_BYTES).maxMessagesPerRead(READS_IN_A_ROW));
         watchMemory = port.watchMemory.open(channel);
     }
 

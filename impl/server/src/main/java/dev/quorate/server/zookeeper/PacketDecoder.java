@@ -1,5 +1,6 @@
 package dev.quorate.server.zookeeper;
 
+import dev.quorate.server.peers.NettyChannels;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -28,6 +29,7 @@ final class PacketDecoder extends ByteToMessageDecoder {
     /** @param incomplete hears the length of a packet of which only a part is here, and that of the part */
     PacketDecoder(BiConsumer<Integer, Integer> incomplete) {
         this.incomplete = incomplete;
+        setCumulator(NettyChannels::cumulate);
     }
 
     /** The library would read the rest of a packet even while the connection has stopped its input. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.server.peers.NettyChannels;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ChannelDuplexHandler;
@@ -14,13 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class FrameSplitterTest {
     private final AtomicLong now = new AtomicLong();
-    private final EmbeddedChannel channel = new EmbeddedChannel(
-            new FrameSplitter(ConnectionTurns.TURN_NANOS, () -> now.addAndGet(ConnectionTurns.TURN_NANOS / 2)));
+    private final EmbeddedChannel channel = new EmbeddedChannel(new FrameSplitter(
+            new Crowd(), ConnectionTurns.TURN_NANOS, () -> now.addAndGet(ConnectionTurns.TURN_NANOS / 2)));
 
     @AfterEach
     void close() {
@@ -72,21 +74,61 @@ class FrameSplitterTest {
     }
 
     @Test
-    void evenAFastServerBeginsOnlyAThousandCallsInATurn() {
-        channel.pipeline().replace(FrameSplitter.class, "fast", new FrameSplitter(ConnectionTurns.TURN_NANOS, () -> 0));
-        ByteBuf input = frames();
-        for (int call = 0; call < 1_500; call++) {
-            input.writeMedium(0).writeByte(Http2FrameTypes.HEADERS).writeZero(5);
+    void manyConnectionsShareARound() {
+        Crowd crowd = new Crowd();
+        List<EmbeddedChannel> herd = Stream.generate(() -> new EmbeddedChannel(new FrameSplitter(crowd, 1, () -> 0)))
+                .limit(100)
+                .toList();
+        for (EmbeddedChannel one : herd) {
+            ByteBuf input = frames();
+            for (int call = 0; call < 1_500; call++) {
+                input.writeMedium(100).writeByte(Http2FrameTypes.HEADERS).writeZero(105);
+            }
+            one.pipeline().fireChannelRead(input);
+            one.inboundMessages().stream().skip(1).forEach(call -> crowd.countRefusal(one.eventLoop()));
         }
-        channel.pipeline().fireChannelRead(input);
-        assertEquals(1 + 1_000, lengths().size());
+        EmbeddedChannel last = herd.get(99);
+        assertEquals(1 + Crowd.CALLS_PER_TURN, herd.get(0).inboundMessages().size());
+        assertEquals(1 + Crowd.FEW_CALLS, last.inboundMessages().size());
+        assertFalse(last.config().isAutoRead());
+
+        List<Integer> afterTurns = new ArrayList<>();
+        last.pipeline().addLast(new ChannelDuplexHandler() {
+            @Override
+            public void flush(ChannelHandlerContext context) {
+                afterTurns.add(last.inboundMessages().size());
+            }
+        });
+        last.runPendingTasks();
+        assertEquals(1 + Crowd.FEW_CALLS + Crowd.CALLS_PER_ROUND / 100, afterTurns.get(0));
+
+        for (int round = 0; round < 1_500 / Crowd.FEW_CALLS; round++) {
+            herd.forEach(EmbeddedChannel::runPendingTasks);
+        }
+        assertEquals(1 + 1_500, last.inboundMessages().size());
+        assertTrue(last.config().isAutoRead());
+        assertEquals(Crowd.CALLS_PER_TURN, crowd.maxCalls(false));
+        assertEquals(Crowd.READ_AHEAD_BYTES, crowd.maxReadAhead());
+        herd.forEach(EmbeddedChannel::finishAndReleaseAll);
+    }
+
+    @Test
+    void aBufferDoesNotGrowByWhatIsDecoded() {
+        ByteBuf old = frames(16_384).skipBytes(16_000);
+        ByteBuf input = frames();
+        int length = old.readableBytes() + input.readableBytes();
+        ByteBuf both = NettyChannels.cumulate(channel.alloc(), old, input);
+        assertEquals(
+                List.of(length, length, 0, 0),
+                List.of(both.readableBytes(), both.capacity(), old.refCnt(), input.refCnt()));
+        both.release();
     }
 
     @Test
     void waitingFramesAreLimited() {
         channel.pipeline()
                 .fireChannelRead(frames(IntStream.generate(() -> 16_384)
-                        .limit(FrameSplitter.READ_AHEAD_BYTES / 16_384 + 1)
+                        .limit(Crowd.READ_AHEAD_BYTES / 16_384 + 1)
                         .toArray()));
         assertFalse(channel.config().isAutoRead());
         channel.runPendingTasks();
