@@ -105,7 +105,7 @@ public final class ClientPort implements AutoCloseable {
     final InputMemory<ClientConnection> readAhead =
             new InputMemory<>(Runtime.getRuntime().maxMemory() / 16, ClientConnection::limitInput);
     final InputMemory<ClientConnection> inputMemory =
-            new InputMemory<>(Runtime.getRuntime().maxMemory() / 4, ClientConnection::limitInput);
+            new InputMemory<>(Runtime.getRuntime().maxMemory() / 8, ClientConnection::limitInput);
     private long requestBytes;
 
     /** The connections whose next request waits for room, in the order in which they get it. */

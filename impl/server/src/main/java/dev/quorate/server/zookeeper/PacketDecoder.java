@@ -2,9 +2,11 @@ package dev.quorate.server.zookeeper;
 
 import dev.quorate.server.peers.NettyChannels;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.netty.util.ReferenceCountUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -22,9 +24,15 @@ final class PacketDecoder extends ByteToMessageDecoder {
 
     private static final int LENGTH_BYTES = 4;
 
+    /** With this much of a packet here, the connection has got room for all of it. No single read is as long. */
+    private static final int ADMITTED_BYTES = 40 << 10;
+
     private final BiConsumer<Integer, Integer> incomplete;
     private boolean first = true;
     private boolean isDone;
+
+    /** The long packet that is arriving, or null. The library's buffer would be twice as long, and stay for the next one. */
+    private ByteBuf gathered;
 
     /** @param incomplete hears the length of a packet of which only a part is here, and that of the part */
     PacketDecoder(BiConsumer<Integer, Integer> incomplete) {
@@ -41,7 +49,10 @@ final class PacketDecoder extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (isDone) {
+        if (gathered != null) {
+            gather(in, out);
+            return;
+        } else if (isDone) {
             // Closing waits for a client that does not read. Its input, or the answers, would pile up.
             in.skipBytes(in.readableBytes());
         }
@@ -64,9 +75,28 @@ final class PacketDecoder extends ByteToMessageDecoder {
             in.skipBytes(LENGTH_BYTES);
             // A short packet that waits must not keep a long buffer in memory.
             out.add(length < in.capacity() / 2 ? in.readBytes(length) : in.readRetainedSlice(length));
+        } else if (in.readableBytes() > ADMITTED_BYTES) {
+            gathered = Unpooled.directBuffer(length);
+            gather(in.skipBytes(LENGTH_BYTES), out);
         } else {
             incomplete.accept(length, in.readableBytes());
         }
+    }
+
+    private void gather(ByteBuf in, List<Object> out) {
+        gathered.writeBytes(in, Math.min(in.readableBytes(), gathered.writableBytes()));
+        if (gathered.isWritable()) {
+            incomplete.accept(gathered.capacity(), gathered.readableBytes());
+        } else {
+            out.add(gathered);
+            gathered = null;
+        }
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext context) {
+        ReferenceCountUtil.release(gathered);
+        gathered = null;
     }
 
     /** As a length, four letters would be far above the limit. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.primitives.Ints;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.quorate.conformance.server.processes.RawProtocol.Operation;
 import dev.quorate.conformance.server.processes.RawProtocol.Request;
@@ -53,32 +54,37 @@ class HerdProperties {
     /** For each connection. That fits into gRPC's window of flow control. */
     private static final int BURST_BYTES = 900_000;
 
+    /** For all connections. More would only take longer. */
+    private static final int MAX_REQUESTS = 500_000;
+
+    private static final List<Operation> BOTH = List.of(Operation.WRITE, Operation.READ);
     private static final Request READ_SHORT = new Request(Operation.READ, "short", 0);
 
-    record Herd(RawProtocol protocol, Operation operation, int valueBytes, int connections) {}
+    /** @param operations the connections have these in turn */
+    record Herd(RawProtocol protocol, List<Operation> operations, int valueBytes, int connections) {}
 
     @Tag("full")
     @Example
     void refusalsAreBounded() throws Exception {
-        aServerSurvives(new Herd(RawProtocol.GRPC, Operation.WRITE, 10, 500));
+        aServerSurvives(new Herd(RawProtocol.GRPC, List.of(Operation.WRITE), 10, 500));
     }
 
     @Tag("full")
     @Example
-    void requestsThatWaitForTheirTurnAreBounded() throws Exception {
-        aServerSurvives(new Herd(RawProtocol.GRPC, Operation.WRITE, 900, 1_400));
+    void longRequestsAndRepliesAreBoundedTogether() throws Exception {
+        aServerSurvives(new Herd(RawProtocol.ZOOKEEPER, BOTH, 530_000, 1_400));
     }
 
     @Tag("full")
     @Example
     void bodiesAreBounded() throws Exception {
-        aServerSurvives(new Herd(RawProtocol.JSON, Operation.WRITE, 300_000, 1_400));
+        aServerSurvives(new Herd(RawProtocol.JSON, List.of(Operation.WRITE), 300_000, 1_400));
     }
 
     @Tag("full")
     @Example
     void shortRepliesAreBounded() throws Exception {
-        aServerSurvives(new Herd(RawProtocol.ZOOKEEPER, Operation.READ, 2_100, 1_400));
+        aServerSurvives(new Herd(RawProtocol.ZOOKEEPER, List.of(Operation.READ), 2_100, 1_400));
     }
 
     @Tag("soak")
@@ -123,12 +129,16 @@ class HerdProperties {
 
     /** Returns how many requests have succeeded. */
     private static int burst(Herd herd, Processes servers) throws Exception {
-        int count = Math.min(herd.protocol().maxOpen, BURST_BYTES / herd.valueBytes());
-        ByteBuf written = Unpooled.buffer();
-        for (int number = 1; number <= count; number++) {
-            herd.protocol().write(written, number, new Request(herd.operation(), "herd", herd.valueBytes()));
+        int count =
+                Ints.min(herd.protocol().maxOpen, MAX_REQUESTS / herd.connections(), BURST_BYTES / herd.valueBytes());
+        List<byte[]> bursts = new ArrayList<>();
+        for (Operation operation : herd.operations()) {
+            ByteBuf written = Unpooled.buffer();
+            for (int number = 1; number <= count; number++) {
+                herd.protocol().write(written, number, new Request(operation, "herd", herd.valueBytes()));
+            }
+            bursts.add(ByteBufUtil.getBytes(written));
         }
-        byte[] requests = ByteBufUtil.getBytes(written);
         AtomicInteger served = new AtomicInteger();
         ExecutorService threads = Executors.newCachedThreadPool();
         try (Closer sockets = Closer.create()) {
@@ -144,6 +154,7 @@ class HerdProperties {
             CountDownLatch sent = new CountDownLatch(clients.size());
             CountDownLatch mayRead = new CountDownLatch(1);
             for (Client client : clients) {
+                byte[] requests = bursts.get(ends.size() % bursts.size());
                 ends.add(threads.submit(() -> client.exchange(requests, count, served, () -> {
                     sent.countDown();
                     Uninterruptibles.awaitUninterruptibly(mayRead, 1, TimeUnit.MINUTES);
@@ -156,7 +167,7 @@ class HerdProperties {
             answers(herd.protocol(), servers);
             mayRead.countDown();
             for (Future<?> end : ends) {
-                end.get(5, TimeUnit.MINUTES);
+                end.get(15, TimeUnit.MINUTES);
             }
         } finally {
             threads.shutdownNow();
@@ -216,7 +227,7 @@ class HerdProperties {
     Arbitrary<Herd> herds() {
         return Combinators.combine(
                         Arbitraries.of(RawProtocol.class),
-                        Arbitraries.of(Operation.WRITE, Operation.READ),
+                        Arbitraries.of(BOTH).list().ofSize(2),
                         Arbitraries.of(10, 900, 2_100, 20_000, 200_000, BURST_BYTES),
                         Arbitraries.of(100, 500, 1_400))
                 .as(Herd::new);
