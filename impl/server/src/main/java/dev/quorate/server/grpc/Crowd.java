@@ -14,7 +14,7 @@ final class Crowd {
     static final int CALLS_PER_TURN = 1_000;
 
     /** A connection may always begin this many. */
-    static final int FEW_CALLS = 4;
+    static final int FEW_CALLS = 8;
 
     /** Twice the window of flow control. Go's client gives up a connection whose socket stays full. */
     static final int READ_AHEAD_BYTES = 2 << 20;
@@ -28,16 +28,21 @@ final class Crowd {
     private int refusals;
     private int waiting;
 
-    /** A call was refused or cancelled. Until the thread has made its round, it stays in a queue that nothing else counts. */
+    /** A call or a watch was refused, or a call cancelled. Until the thread has made its round, it stays in a queue. */
     void countRefusal(ScheduledExecutorService thread) {
         if (++refusals % BATCH == 0) {
             inNextRound(thread, () -> refusals -= BATCH);
         }
     }
 
+    /** Whether many refusals wait. Every frame counts as a call then, because it may be a request on an open stream. */
+    boolean isFull() {
+        return refusals >= CALLS_PER_ROUND;
+    }
+
     /** How many calls a connection may begin in this turn. To get a share of a full round, it must have waited. */
     int maxCalls(boolean hasWaited) {
-        if (refusals < CALLS_PER_ROUND) {
+        if (!isFull()) {
             return CALLS_PER_TURN;
         }
         int share = Math.min(CALLS_PER_TURN, CALLS_PER_ROUND / (waiting + 1));

@@ -55,7 +55,7 @@ final class FrameSplitter extends ByteToMessageDecoder {
         } else if (in.readableBytes() >= length) {
             hadPreface = true;
             boolean isCall = in.getByte(in.readerIndex() + TYPE_OFFSET) == Http2FrameTypes.HEADERS;
-            if (isCall && ++calls > crowd.maxCalls(hasWaited)) {
+            if ((isCall || crowd.isFull()) && ++calls > crowd.maxCalls(hasWaited)) {
                 pause(context);
                 return;
             }

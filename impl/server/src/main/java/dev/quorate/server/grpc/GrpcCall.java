@@ -140,7 +140,12 @@ final class GrpcCall implements Call {
     @Override
     public void holdForWatches(long bytes) {
         if (!hasEnded) {
-            server.hold(ofWatches, bytes);
+            try {
+                server.hold(ofWatches, bytes);
+            } catch (StatusException full) {
+                server.crowd.countRefusal(connection.eventLoop());
+                throw full;
+            }
         }
     }
 

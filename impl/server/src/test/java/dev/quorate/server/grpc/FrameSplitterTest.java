@@ -89,7 +89,7 @@ class FrameSplitterTest {
         }
         EmbeddedChannel last = herd.get(99);
         assertEquals(1 + Crowd.CALLS_PER_TURN, herd.get(0).inboundMessages().size());
-        assertEquals(1 + Crowd.FEW_CALLS, last.inboundMessages().size());
+        assertEquals(Crowd.FEW_CALLS, last.inboundMessages().size());
         assertFalse(last.config().isAutoRead());
 
         List<Integer> afterTurns = new ArrayList<>();
@@ -100,7 +100,7 @@ class FrameSplitterTest {
             }
         });
         last.runPendingTasks();
-        assertEquals(1 + Crowd.FEW_CALLS + Crowd.CALLS_PER_ROUND / 100, afterTurns.get(0));
+        assertEquals(Crowd.FEW_CALLS + Crowd.CALLS_PER_ROUND / 100, afterTurns.get(0));
 
         for (int round = 0; round < 1_500 / Crowd.FEW_CALLS; round++) {
             herd.forEach(EmbeddedChannel::runPendingTasks);
