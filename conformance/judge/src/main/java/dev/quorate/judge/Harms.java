@@ -31,6 +31,9 @@ final class Harms {
     /** For each node, the index of the last command in its state machine. */
     private final long[] position = new long[Traits.MAX_NODES + 1];
 
+    /** The highest position that each node has had. A restart does not undo a loss. */
+    private final long[] passed = new long[Traits.MAX_NODES + 1];
+
     void proposed(String command) {
         if (!proposed.add(command)) {
             repeated.add(command);
@@ -45,6 +48,7 @@ final class Harms {
 
     void restores(int node, long index) {
         position[node] = index;
+        passed[node] = Math.max(passed[node], index);
     }
 
     /** @param leads whether it is the latest leader */
@@ -57,7 +61,7 @@ final class Harms {
         if (leads || harm.isEmpty()) {
             applied.putIfAbsent(fact.index(), fact.command());
         }
-        position[node] = fact.index();
+        restores(node, fact.index());
         return harm.or(() -> falseRefusal(fact.command()));
     }
 
@@ -65,10 +69,10 @@ final class Harms {
     Optional<Breach> loss(int leader, Supplier<List<Entry>> itsLog) {
         return succeeded.stream()
                 .filter(told ->
-                        told.index() <= position[leader] && !told.command().equals(applied.get(told.index())))
+                        told.index() <= passed[leader] && !told.command().equals(applied.get(told.index())))
                 .map(told -> applied.containsValue(told.command())
                                 || itsLog.get().stream()
-                                        .skip(position[leader])
+                                        .skip(passed[leader])
                                         .anyMatch(entry -> entry.command().equals(told.command()))
                         ? CommonRule.SUCCESS_AFTER_COMMIT.broken(
                                 "%s has succeeded at index %d, but is at another one", told.command(), told.index())

@@ -311,6 +311,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             }
         }
         referee.stepEnded(event.node());
+        subject.onStep().accept(steps());
     }
 
     // The nodes as a protocol.

@@ -54,6 +54,7 @@ final class Recovery {
 
     private final Set<Probe> probes = new HashSet<>();
 
+    private int round;
     private int running;
     private int firstOfLastLetters;
 
@@ -126,7 +127,7 @@ final class Recovery {
         }
         // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
         boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
-        for (int round = 0; round < deadline && missing().isPresent(); round++) {
+        for (; round < deadline && missing().isPresent(); round++) {
             if (round == rounds / 2) {
                 stopRemovedNodes();
             }
@@ -143,7 +144,7 @@ final class Recovery {
             tick(together ? List.of(Event.ALL) : NodeSet.list(running));
             // A leader may stay silent until it gets a command, so the others are asked now and then.
             for (int node : round % 8 == 7 ? NodeSet.list(running) : List.of(referee.leader())) {
-                ask(node, round);
+                ask(node);
             }
             watchTerm();
         }
@@ -191,7 +192,7 @@ final class Recovery {
                 | NodeSet.of(monitor.leadersConfig().members());
     }
 
-    private void ask(int node, int round) {
+    private void ask(int node) {
         if (rule != CommonRule.IDLE && round % 2 == 1 && NodeSet.has(running, node)) {
             // Under a leader that stays, the answer to an applied command must not need another command.
             // Only if all have applied it at once, because a client may time out behind a backlog.
@@ -287,8 +288,8 @@ final class Recovery {
     }
 
     private Optional<Breach> missingWhileIdle() {
-        if (!referee.monitor().config().equals(referee.monitor().leadersConfig())) {
-            // The change may need a command to commit. Until then, a removed voter hears no heartbeats.
+        if (round >= rounds / 2 && !referee.monitor().leadersConfig().voters().containsAll(healthyVoters())) {
+            // A removal may need a command to commit. Until then, a removed voter hears no heartbeats.
             return Optional.empty();
         }
         // With views, or as the only voter, a leader needs no heartbeats, so it may not show.

@@ -48,8 +48,10 @@ public record Replayed(Status status, String story, List<String> problems, int m
             return Optional.of("the rules cover only majorities");
         } else if (deliveries > 0 && player.missing() == deliveries) {
             return Optional.of("no message was delivered as written");
-        } else if (!Recovery.isMinority(run, run.ending().minority())) {
+        } else if (player.lackedQuorum()) {
             return Optional.of("the healthy nodes are no quorum");
+        } else if (run.referee().isHarmed()) {
+            return Optional.of("an ignored harm has ended the run");
         } else if (!ignored.contains(CommonRule.PROGRESS)
                 && run.referee().noted().stream().anyMatch(noted -> noted.rule().kind() == Rule.Kind.PROGRESS)) {
             return Optional.of("an ignored stall has ended the run before progress was judged");

@@ -32,6 +32,8 @@ final class Search {
     /** If the first runs all crash, more of them tell nothing new. */
     private static final int HOPELESS_RUNS = 30;
 
+    private static final int LONG_RUN = 20_000;
+
     private static final String UNJUDGED = "runs judged only until an ignored rule was broken";
 
     private static final String OUTSIDE = "runs judged by harm and progress alone";
@@ -131,10 +133,12 @@ final class Search {
     Judgement run() {
         SplittableRandom seeds = new SplittableRandom(settings.seed);
         Progress progress = new Progress(settings.progress);
+        // A cluster that is busy without getting on can take a minute for one run.
+        Subject watched = subject.telling(steps -> progress.report(() ->
+                String.format(Locale.ROOT, "%,d steps, %d causes", counts.getOrDefault("steps", 0L), breaches.size())
+                        + (steps > LONG_RUN ? String.format(Locale.ROOT, "; at step %,d of a long run", steps) : "")));
         do {
-            take(Driver.play(subject, seeds.nextLong(), settings.ignored));
-            progress.report(
-                    () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
+            take(Driver.play(watched, seeds.nextLong(), settings.ignored));
         } while (!isOver());
         double seconds = seconds();
         isExamining = true;

@@ -384,6 +384,9 @@ class JudgeTest {
     void aScenarioWithoutAQuorumDecidesNothing() throws IOException {
         assertEquals(
                 Status.UNDECIDED, replay(SmallRaft::new, "heal with n1 n2 down").status());
+        assertEquals(
+                Status.UNDECIDED,
+                replay(SmallRaft::new, "heal with n1 n2 down\nheal").status());
     }
 
     @Test

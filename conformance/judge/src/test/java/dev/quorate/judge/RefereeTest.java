@@ -250,6 +250,27 @@ class RefereeTest {
     }
 
     @Test
+    void aWriteIsLostEvenIfTheLeaderHasRestarted() {
+        n1LeadsWith(A);
+        n2Overwrites();
+        referee.expect(new Event(Verb.RESTART, 2, 0), 2);
+        saw(1, new Fact.Succeeded(1, "c1"));
+        assertBroken("SuccessAfterCommit", "Durability");
+    }
+
+    @Test
+    void aWrongCountComesBeforeTheOldEntriesThatItCommits() {
+        n1LeadsWith(A);
+        asks(1, 2, 1, 1);
+        votes(2, 1, 2);
+        stores(1, new StoreLog(2, List.of(Entry.of(2, "c2"))));
+        acknowledges(2, 2, A);
+        saw(1, new Fact.Applied(1, "c1"));
+        saw(1, new Fact.Applied(2, "c2"));
+        assertBroken("Replicated", "OwnTerm");
+    }
+
+    @Test
     void aSuccessForAnotherCommandIsALostWrite() {
         n1LeadsWith(A);
         n2Overwrites();

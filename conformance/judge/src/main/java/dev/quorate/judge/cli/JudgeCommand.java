@@ -62,7 +62,9 @@ final class JudgeCommand implements Callable<Integer> {
             description = "Calls of nodes in all runs together. Default: 1000000, or no limit with --time.")
     private String steps;
 
-    @Option(names = "--time", description = "Time for the search, such as 90s, 10m or 2h. Default: no limit.")
+    @Option(
+            names = "--time",
+            description = "Time for the search, such as 90s, 10m or 2h. The last run is finished. Default: no limit.")
     private String time;
 
     @Option(names = "--seed", defaultValue = "1", description = "Decides all random choices. Default: 1.")

@@ -61,7 +61,7 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
             thrown.setStackTrace(studentsLines(e.getCause()));
             throw thrown;
         }
-        state = node.state();
+        run(() -> {});
         resetTimer();
     }
 
@@ -129,16 +129,20 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
         step(event, () -> node.call(event));
     }
 
-    private void step(Event event, Runnable method) {
-        Node before = state;
+    private void run(Runnable method) {
         StepLimit.reset();
         try {
             method.run();
+            state = node.state();
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             e.setStackTrace(studentsLines(e));
             throw e;
         }
-        state = node.state();
+    }
+
+    private void step(Event event, Runnable method) {
+        Node before = state;
+        run(method);
         List<Sent> sent = node.takeSent();
         // A node that believes in a leader may disregard a candidate (§6).
         boolean mayDisregard = (hasHeardLeader || before.role() == Role.LEADER)

@@ -170,12 +170,11 @@ class RaftRules {
             boolean hasOtherLog =
                     votesIn(t).stream().anyMatch(v -> v.candidate == c && !v.last.equals(Position.end(log)));
             throw RaftRule.ELECTED.broken(
-                    "n%d leads term %d without a quorum of %s: only %s have voted for it"
-                            + (hasOtherLog ? " with this log" : ""),
+                    "n%d leads term %d without a quorum of %s: %s voted for it" + (hasOtherLog ? " with this log" : ""),
                     c,
                     t,
                     latest(log),
-                    Entry.names(voters(c, t, log)));
+                    voters(c, t, log).isEmpty() ? "nobody has" : "only " + Entry.names(voters(c, t, log)) + " have");
         }
         Leader leader = new Leader(c, t, log);
         leader.config = latest(log);

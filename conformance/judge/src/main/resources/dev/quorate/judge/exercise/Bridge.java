@@ -91,6 +91,11 @@ public final class Bridge implements StudentNode {
     /** The spec leaves empty what a role does not use. The student's own fields keep whatever they hold. */
     @Override
     public dev.quorate.raft.Node state() {
+        check(node.currentTerm >= 0, "currentTerm is negative");
+        check(node.commitIndex >= 0, "commitIndex is negative");
+        check(
+                node.votedFor == null || node.votedFor.equals(node.id) || node.peers.contains(node.votedFor),
+                "votedFor must be the id of a node, or null");
         if (!seen.equals(node.log)) {
             seen = new ArrayList<>(node.log);
             translated = dev.quorate.core.PersistentList.from(entries(seen));
@@ -106,6 +111,12 @@ public final class Bridge implements StudentNode {
                 isLeader ? byPeer(node.nextIndex) : Map.of(),
                 isLeader ? byPeer(node.matchIndex) : Map.of(),
                 Math.min(node.commitIndex, node.log.size()));
+    }
+
+    private static void check(boolean holds, String problem) {
+        if (!holds) {
+            throw new IllegalStateException(problem);
+        }
     }
 
     private Map<NodeId, Integer> byPeer(Map<String, Integer> indexes) {
