@@ -70,9 +70,14 @@ final class Harms {
         return succeeded.stream()
                 .filter(told ->
                         told.index() <= passed[leader] && !told.command().equals(applied.get(told.index())))
+                .filter(told -> told.index() <= position[leader]
+                        || itsLog.get().stream()
+                                .skip(told.index() - 1)
+                                .limit(1)
+                                .noneMatch(entry -> entry.command().equals(told.command())))
                 .map(told -> applied.containsValue(told.command())
                                 || itsLog.get().stream()
-                                        .skip(passed[leader])
+                                        .skip(position[leader])
                                         .anyMatch(entry -> entry.command().equals(told.command()))
                         ? CommonRule.SUCCESS_AFTER_COMMIT.broken(
                                 "%s has succeeded at index %d, but is at another one", told.command(), told.index())

@@ -8,6 +8,7 @@ import dev.quorate.judge.adapter.Traits.Design;
 import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Breach;
 import dev.quorate.judge.rules.CommonRule;
+import dev.quorate.judge.rules.Config;
 import dev.quorate.judge.rules.Monitor;
 import dev.quorate.judge.rules.Rule;
 import java.util.HashSet;
@@ -288,7 +289,11 @@ final class Recovery {
     }
 
     private Optional<Breach> missingWhileIdle() {
-        if (round >= rounds / 2 && !referee.monitor().leadersConfig().voters().containsAll(healthyVoters())) {
+        Config now = referee.monitor().config();
+        Config next = referee.monitor().leadersConfig();
+        boolean removes =
+                !next.voters().containsAll(now.voters()) || !next.members().containsAll(now.members());
+        if (removes && round >= rounds / 2) {
             // A removal may need a command to commit. Until then, a removed voter hears no heartbeats.
             return Optional.empty();
         }

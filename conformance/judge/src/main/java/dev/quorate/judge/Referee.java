@@ -117,20 +117,13 @@ final class Referee {
         boolean isHarm = breach.rule().kind() == Rule.Kind.HARM;
         if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule())) {
             noted.removeIf(earlier -> earlier.rule() == CommonRule.AGREEMENT && breach.rule() == CommonRule.DURABILITY);
-            // A leader that miscounts a new entry also commits the old ones, and applies them first.
-            Optional<Noted> follows = noted.stream()
-                    .filter(earlier -> earlier.rule() == RaftRule.OWN_TERM
-                            && earlier.events() == events
-                            && breach.rule() == RaftRule.REPLICATED)
-                    .findFirst();
-            follows.ifPresent(noted::remove);
+
             Optional<Rule> after = noted.stream()
                     .filter(earlier -> !isHarm && mayLeadTo(earlier, breach.rule()))
                     .map(Noted::rule)
                     .findFirst();
             noted.add(new Noted(breach, events, trigger, after));
             isHarmed |= isHarm;
-            follows.ifPresent(later -> note(later.breach(), trigger));
         }
     }
 

@@ -259,15 +259,14 @@ class RefereeTest {
     }
 
     @Test
-    void aWrongCountComesBeforeTheOldEntriesThatItCommits() {
+    void aWriteIsNotLostIfARestartedLeaderWillApplyIt() {
+        beginWith(Design.OTHER_QUORUMS);
         n1LeadsWith(A);
-        asks(1, 2, 1, 1);
-        votes(2, 1, 2);
-        stores(1, new StoreLog(2, List.of(Entry.of(2, "c2"))));
-        acknowledges(2, 2, A);
-        saw(1, new Fact.Applied(1, "c1"));
-        saw(1, new Fact.Applied(2, "c2"));
-        assertBroken("Replicated", "OwnTerm");
+        saw(1, new Fact.Applied(1, "c2"));
+        referee.expect(new Event(Verb.RESTART, 1, 0), 2);
+        saw(2, new Fact.Applied(1, "c1"));
+        saw(2, new Fact.Succeeded(1, "c1"));
+        assertBroken("Agreement");
     }
 
     @Test

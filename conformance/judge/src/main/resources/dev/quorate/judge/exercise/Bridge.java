@@ -122,6 +122,7 @@ public final class Bridge implements StudentNode {
     private Map<NodeId, Integer> byPeer(Map<String, Integer> indexes) {
         Map<NodeId, Integer> byPeer = new HashMap<>();
         indexes.forEach((peer, index) -> byPeer.put(new NodeId(peer), index));
+        check(!byPeer.containsValue(null), "nextIndex or matchIndex holds a null");
         byPeer.remove(new NodeId(node.id));
         return byPeer;
     }
