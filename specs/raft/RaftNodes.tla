@@ -69,7 +69,7 @@ TimeoutNow(from, to, term) ==
 InitialSnapshot ==
     [lastIndex |-> 0, lastTerm |-> 0, state |-> <<>>, configuration |-> [voters |-> InitialVoters, learners |-> {}]]
 
-InitialLog == [snapshot |-> InitialSnapshot, entries |-> <<>>]
+LOCAL InitialLog == [snapshot |-> InitialSnapshot, entries |-> <<>>]
 
 \* The value for a node that does not lead.
 NotLeading ==
@@ -134,7 +134,7 @@ AdvanceCommitIndex(n, s) ==
         ELSE advanced
 
 \* Is a read of node n that began with this round still waiting?
-Pending(n, before, s, round) ==
+LOCAL Pending(n, before, s, round) ==
     s.role = "Leader" /\ s.currentTerm = before.currentTerm /\ round > s.leading.confirmed
 
 \* Node n moves to the local state s and sends messages. The ghost variables record the newly

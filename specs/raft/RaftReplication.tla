@@ -35,13 +35,26 @@ Matched(s, m) == Max(s.leading.matchIndex[m.from], m.matchIndex)
 \* of its log. It then needs entries again that it had acknowledged. Replaceable.
 NextAfterRefusal(s, m) == Min(s.leading.nextIndex[m.from], AgreesAtMost(s.log, m.matchIndex, m.matchTerm) + 1)
 
+\* May a leader send entries to p? A learner gets none until the leader has committed an entry of
+\* its own term. Otherwise it might have a better log than all surviving voters, and refuse one that
+\* needs it because of an uncommitted promotion. Nobody could be elected then. Replaceable.
+MayGetEntries(s, p) == p \in Configuration(s).voters \/ HasCommittedInTerm(s)
+
+\* The state of follower n, which hears of a commit. A demoted node may have led a term, and have
+\* the best log. So it ignores the commit, and keeps its right to stand, until an entry of its last
+\* term is committed or replaced. Replaceable.
+AfterCommit(n, unaware, aware) ==
+    IF TermAt(aware.log, aware.commitIndex) = TermAt(aware.log, LastIndex(aware.log)) \/ MayStand(n, aware)
+    THEN aware
+    ELSE unaware
+
 \* The number of entries to send to p: those that p may be missing, as far as flow control allows.
 \* If the log is longer than the window, the leader first waits until p has answered and told
 \* where its log ends. Long commands also count by their size.
 Batch(s, p) ==
     LET next == s.leading.nextIndex[p]
         room == s.leading.matchIndex[p] + Window + 1 - next
-        available == LastIndex(s.log) + 1 - next
+        available == IF MayGetEntries(s, p) THEN LastIndex(s.log) + 1 - next ELSE 0
     IN  Fitting(s.log, s.leading.matchIndex[p], next, Max(0, Min(MaxBatch, Min(room, available))))
 
 -----------------------------------------------------------------------------
@@ -94,14 +107,14 @@ HandleAppendEntries(m) ==
         s == Adopt(nodes[n], m.term)
         follower == [Follower(s) EXCEPT !.leader = m.from]
         lastNew == m.prevLogIndex + Len(m.entries)
+        merged == [follower EXCEPT !.log = Merge(@, m.prevLogIndex, m.entries)]
         shared == Max(s.log.snapshot.lastIndex, AgreesAtMost(s.log, m.prevLogIndex - 1, m.prevLogTerm))
     IN  IF m.term < s.currentTerm THEN
             Step(n, s, {Outdated(s, m)})
         ELSE IF ~Agrees(s.log, m.prevLogIndex, m.prevLogTerm) THEN
             Step(n, follower, {Refusal(s, m, shared, m.round)})
         ELSE
-            Step(n, [follower EXCEPT !.log = Merge(@, m.prevLogIndex, m.entries),
-                                     !.commitIndex = Max(@, Min(m.leaderCommit, lastNew))],
+            Step(n, AfterCommit(n, merged, [merged EXCEPT !.commitIndex = Max(@, Min(m.leaderCommit, lastNew))]),
                  {AppendEntriesReply(n, m.from, s.currentTerm, TRUE, lastNew, 0, m.round)})
 
 \* A follower installs the leader's snapshot, unless it knows that everything in it is committed
@@ -117,7 +130,8 @@ HandleInstallSnapshot(m) ==
         ELSE
             Step(n, IF IsLate(s, m.snapshot)
                     THEN follower
-                    ELSE [follower EXCEPT !.log = Installed(@, m.snapshot), !.commitIndex = m.snapshot.lastIndex],
+                    ELSE AfterCommit(n, follower,
+                            [follower EXCEPT !.log = Installed(@, m.snapshot), !.commitIndex = m.snapshot.lastIndex]),
                  {AppendEntriesReply(n, m.from, s.currentTerm, TRUE, m.snapshot.lastIndex, 0, m.round)})
 
 \* A leader learns how far a follower's log matches its own, and that the follower still follows it.

@@ -19,6 +19,8 @@ mcVars == <<nodes, network, committed, reading, event>>
 
 View == <<nodes, network, committed, reading>>
 
+\* One more definition here, or one that is not LOCAL in an extended module, changes TLC's order of
+\* the variables, and nearly doubles the state counts. See specs/README.md.
 Symmetry == Permutations(InitialVoters)
 
 RECURSIVE Entries(_)

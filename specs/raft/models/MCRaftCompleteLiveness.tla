@@ -4,7 +4,7 @@
 (* once, before anything else happens, except for messages from or to a    *)
 (* node that is cut off.                                                   *)
 (***************************************************************************)
-EXTENDS MCRaftCompleteFaults
+EXTENDS MCRaftCompleteFaults, RaftCauses
 
 CONSTANTS One, Two, Three       \* the nodes
 
@@ -108,6 +108,34 @@ OnlyVotersStand(n, s) == n \in Configuration(s).voters
 
 \* Planted fault, for MayStand: the voters of the last committed configuration also start elections.
 ByCommitted(n, s) == n \in Configuration(s).voters \cup ConfigurationAt(s.log, s.commitIndex).voters
+
+-----------------------------------------------------------------------------
+\* Node One promotes the learner Three, but no other node hears of this, and all lose contact.  Three
+\* may have been a voter at first.  Some nodes may then be elected, and send in any order.
+Promoting(MayTry(_)) ==
+    LET learning == [voters |-> Node \ {Three}, learners |-> {Three}]
+        before == <<NoOpOf(1), Changed(learning)>>
+        after == Append(before, Changed(With(learning, Three, "Voter")))
+    IN  \/ Past([n \in Node |-> [Follower(LedBy(n, IF n = One THEN after ELSE before))
+                                    EXCEPT !.commitIndex = IF n = Three THEN 1 ELSE 2]])
+        \/ /\ HasPast /\ Settled(Node)
+           /\ \E n \in Node :
+                  \/ MayTry(n) /\ Times(n)
+                  \/ \E p \in Node :
+                         /\ SendAppendEntries(n, p) /\ event' = [type |-> "SendAppendEntries", node |-> n, peer |-> p]
+                         /\ UNCHANGED arrived
+        \/ ReceiveOnce(Node)
+
+PromotingSpec == LiveInit /\ [][Promoting(LAMBDA n : \A other \in Node : nodes[other].role # "Leader")]_liveVars
+
+\* Three leads first, because it does not know that its demotion is committed.  Two comes next.
+ReturningSpec == LiveInit /\ [][Promoting(LAMBDA n : <<n, nodes[n].currentTerm>> \in {<<Three, 1>>, <<Two, 2>>})]_liveVars
+
+\* Planted fault, for AfterCommit: every follower takes note of a commit, as in the thesis.
+AlwaysAware(n, unaware, aware) == aware
+
+\* Planted fault, for MayGetEntries: a learner gets entries like a voter, as in the thesis.
+AllGetEntries(s, p) == TRUE
 
 -----------------------------------------------------------------------------
 \* Node Three has acknowledged the first entry, and then lost it, because the end of its log was

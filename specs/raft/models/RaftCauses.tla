@@ -10,6 +10,15 @@ EXTENDS RaftComplete
 AnswersFollowRounds ==
     \A n \in Node : \A p \in DOMAIN nodes[n].leading.acked : nodes[n].leading.acked[p] <= nodes[n].leading.round
 
+\* If some nodes are a quorum of every configuration in any log, one of them can be elected without
+\* the other nodes.
+SomebodyCanWin ==
+    LET all == UNION {{ConfigurationAt(nodes[n].log, i) : i \in nodes[n].log.snapshot.lastIndex..LastIndex(nodes[n].log)} : n \in Node}
+        Supporters(log) == {p \in Node : UpToDate(nodes[p].log, LastIndex(log), TermAt(log, LastIndex(log)))}
+    IN  \A up \in SUBSET Node :
+            (\A configuration \in all : IsQuorum(configuration, up)) =>
+                \E n \in up : MayStand(n, nodes[n]) /\ IsQuorum(Configuration(nodes[n]), up \cap Supporters(nodes[n].log))
+
 \* An answer only repeats a round of its own term.
 RoundsStayInTerm ==
     [][\A m \in network' \ network :

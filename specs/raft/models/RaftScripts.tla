@@ -86,6 +86,13 @@ Scripts == [
         \o Read(A) \o Send(A, C) \o Expire(A) \o Usurp \o Leads(B, 3, 3)
         \o Read(A) \o Expect(A, [term |-> 2, round |-> 2, confirmed |-> 1]),
 
+    \* A demoted node leads, and reaches nobody. Until the next leader has committed an entry, it gets
+    \* none, and ignores that its demotion is committed.
+    DemotedLeader |->
+        Make(A, C, "Learner") \o Send(A, C) \o Send(A, B) \o StepDown(A) \o Forget(B) \o Stand(C) \o Leads(C, 2, 1)
+        \o Stand(A) \o Send(A, C) \o Expect(C, [term |-> 3, commit |-> 1])
+        \o Send(A, B) \o Send(A, C) \o Expect(C, [commit |-> 3]),
+
     \* A change stays in the log after a compaction. Then a snapshot tells a node that it is a learner.
     SnapshotsMembership |->
         Write(A) \o Send(A, B) \o Make(A, C, "Learner") \o Snap(A, 2) \o Expect(A, [snapshot |-> 2, last |-> 3])

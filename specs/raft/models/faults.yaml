@@ -593,6 +593,28 @@ raft-complete/late-snapshot:
   depth: 15
   trace: late-snapshot
 
+raft-complete/learner-ahead:
+  about: >-
+    Planted fault: a new leader sends entries to a learner before it has committed any. If it stops then, the learner has
+    the best log, and nobody can be elected.
+  like: promotion
+  with: MayGetEntries <- AllGetEntries
+  size: modest
+  violates: SomebodyCanWin
+  distinct: 938
+  trace: learner-ahead
+
+raft-complete/learner-gives-up:
+  about: >-
+    Planted fault: a demoted node with the best log hears that its demotion is committed, and stands no more. Nobody can be
+    elected without the latest leader.
+  like: second-promotion
+  with: AfterCommit <- AlwaysAware
+  size: modest
+  violates: SomebodyCanWin
+  distinct: 1242
+  trace: learner-gives-up
+
 raft-complete/learner-refuses:
   about: >-
     Planted fault: a node refuses to vote because it does not know yet that it is a voter. The cluster never gets a new

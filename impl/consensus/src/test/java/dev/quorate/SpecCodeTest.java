@@ -59,8 +59,8 @@ class SpecCodeTest {
     private static final Pattern OPERATOR =
             Pattern.compile("(?m)^(\\w+)\\(([^)]*)\\) ==((?:.*\\n)(?:[ \\t].*\\n|\\n)*)");
 
-    private static final Pattern METHOD =
-            Pattern.compile("(?m)^    private (?:static )?(?:<[^>]*> )?([\\w<>, ]+?) (\\w+)\\(([^)]*)\\) \\{");
+    private static final Pattern METHOD = Pattern.compile(
+            "(?m)^    (?:private |(?=static ))(?:static )?(?:<[^>]*> )?([\\w<>, ]+?) (\\w+)\\(([^)]*)\\) \\{");
 
     private record Operator(String parameters, String body) {}
 

@@ -99,6 +99,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     private int lettersMade;
     private int lastNumber;
     private int healedAt = -1;
+    private boolean hasLackedQuorum;
     private Ending ending = Ending.PLAIN;
 
     JudgedRun(Subject subject, Setup setup) {
@@ -216,6 +217,15 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     void heals(Ending how) {
         healedAt = events.size();
         ending = how;
+    }
+
+    /** Progress was not demanded, because the healthy nodes were too few. */
+    void lacksQuorum() {
+        hasLackedQuorum = true;
+    }
+
+    boolean hasLackedQuorum() {
+        return hasLackedQuorum;
     }
 
     Ending ending() {

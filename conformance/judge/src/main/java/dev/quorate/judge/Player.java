@@ -23,7 +23,6 @@ final class Player {
     private final Map<Integer, List<Letter>> byOrigin = new HashMap<>();
     private int named;
     private int missing;
-    private boolean lackedQuorum;
 
     Player(JudgedRun run) {
         this.run = run;
@@ -34,7 +33,7 @@ final class Player {
             int before = run.letters().size();
             if (line.verb() == Verb.HEAL) {
                 Recovery.demand(run, Ending.of(line));
-                lackedQuorum |= !Recovery.isMinority(run, run.ending().minority());
+
             } else if (line.verb() != Verb.DELIVER) {
                 run.execute(line.verb(), line.node(), line.argument());
             } else {
@@ -54,11 +53,6 @@ final class Player {
     /** The number of lines so far whose message did not exist. */
     int missing() {
         return missing;
-    }
-
-    /** Whether progress was demanded of too few nodes. */
-    boolean lackedQuorum() {
-        return lackedQuorum;
     }
 
     /** The messages of the run with this link and this text, oldest first. */

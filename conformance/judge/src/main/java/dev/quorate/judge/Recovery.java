@@ -272,6 +272,7 @@ final class Recovery {
     private Optional<Breach> missing() {
         if (!isMinority(run, lasting.minority())) {
             // A change of the members has made these nodes necessary.
+            run.lacksQuorum();
             return Optional.empty();
         } else if (rule == CommonRule.IDLE) {
             return missingWhileIdle();

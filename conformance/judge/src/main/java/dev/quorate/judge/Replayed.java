@@ -48,7 +48,7 @@ public record Replayed(Status status, String story, List<String> problems, int m
             return Optional.of("the rules cover only majorities");
         } else if (deliveries > 0 && player.missing() == deliveries) {
             return Optional.of("no message was delivered as written");
-        } else if (player.lackedQuorum()) {
+        } else if (run.hasLackedQuorum()) {
             return Optional.of("the healthy nodes are no quorum");
         } else if (run.referee().isHarmed()) {
             return Optional.of("an ignored harm has ended the run");

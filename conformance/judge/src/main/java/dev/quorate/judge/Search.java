@@ -241,8 +241,7 @@ final class Search {
             counts.merge(OUTSIDE, 1L, Long::sum);
         }
         sizes.add(run.setup().voters());
-        if (run.ending().minority() != 0
-                && Recovery.isMinority(run, run.ending().minority())) {
+        if (run.ending().minority() != 0 && !run.hasLackedQuorum()) {
             counts.merge(run.ending().fault() == Ending.Fault.DOWN ? DOWN : SICK, 1L, Long::sum);
         }
         if (run.ending().isIdle()) {

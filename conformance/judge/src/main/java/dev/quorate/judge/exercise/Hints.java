@@ -124,9 +124,8 @@ final class Hints {
                 && reply.term() == before.currentTerm()
                 && before.role() == Role.CANDIDATE;
         boolean countsElsewhere = !before.votesGranted().contains(event.node())
-                || (theirs.role() == Role.LEADER
-                        && theirs.votesGranted().size() <= 1
-                        && before.votesGranted().size() == 1);
+                || (theirs.role() == Role.LEADER && before.votesGranted().size() == 1);
+
         Node ours = isVote && countsElsewhere ? spec.withRole(theirs.role()) : spec;
         boolean hasOtherVotes =
                 ours.role() == Role.CANDIDATE && !ours.votesGranted().containsAll(theirs.votesGranted());

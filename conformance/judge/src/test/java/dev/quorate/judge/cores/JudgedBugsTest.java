@@ -25,6 +25,7 @@ class JudgedBugsTest extends PlantedBugsTest {
                 "raft/leader-stands",
                 "raft-complete/commands-during-transfer",
                 "raft-complete/disloyal-pre-vote",
+                "raft-complete/learner-ahead",
                 "raft-complete/no-flow-control",
                 "raft-complete/removed-leader",
                 "raft-complete/slow-backtracking",

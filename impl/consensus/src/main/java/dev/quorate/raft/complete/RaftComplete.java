@@ -422,11 +422,28 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return refusal(s, m, s.log().lastIndex(), 0);
     }
 
+    /**
+     * Whether a leader may send entries to p. A learner waits for the leader's first commit. Otherwise it might have a
+     * better log than all surviving voters, and refuse one that needs it because of an uncommitted promotion.
+     */
+    static boolean mayGetEntries(Node s, NodeId p) {
+        return hasCommittedInTerm(s) || configuration(s).voters().contains(p);
+    }
+
+    /**
+     * The state of follower n, which hears of a commit. A demoted node may have led a term, and have the best log. So it
+     * ignores the commit, and keeps its right to stand, until an entry of its last term is committed or replaced.
+     */
+    private static Node afterCommit(NodeId n, Node unaware, Node aware) {
+        Log log = aware.log();
+        return log.termAt(aware.commitIndex()) == log.termAt(log.lastIndex()) || mayStand(n, aware) ? aware : unaware;
+    }
+
     /** The number of entries to send to p: those that p may be missing, as far as flow control allows. */
     private long batch(Node s, NodeId p) {
         long next = s.leading().nextIndex().get(p);
         long room = s.leading().matchIndex().get(p) + window + 1 - next;
-        long available = s.log().lastIndex() + 1 - next;
+        long available = mayGetEntries(s, p) ? s.log().lastIndex() + 1 - next : 0;
         long most = Math.max(0, Math.min(maxBatch, Math.min(room, available)));
         return bytes.fitting(s.log(), s.leading().matchIndex().get(p), next, most);
     }
@@ -489,9 +506,10 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                     s.log().snapshot().lastIndex(), s.log().agreesAtMost(m.prevLogIndex() - 1, m.prevLogTerm()));
             return Step.sending(follower, refusal(s, m, shared, m.round()));
         } else {
+            Node merged = follower.withLog(s.log().merge(m.prevLogIndex(), m.entries()));
+            long commit = Math.max(s.commitIndex(), Math.min(m.leaderCommit(), lastNew));
             return Step.sending(
-                    follower.withLog(s.log().merge(m.prevLogIndex(), m.entries()))
-                            .withCommitIndex(Math.max(s.commitIndex(), Math.min(m.leaderCommit(), lastNew))),
+                    afterCommit(n, merged, merged.withCommitIndex(commit)),
                     new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastNew, 0, m.round()));
         }
     }
@@ -508,7 +526,10 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         }
         Node follower = isLate(s, m.snapshot())
                 ? follower(s)
-                : Node.onDisk(s.currentTerm(), s.votedFor(), s.log().installed(m.snapshot()));
+                : afterCommit(
+                        n,
+                        follower(s),
+                        Node.onDisk(s.currentTerm(), s.votedFor(), s.log().installed(m.snapshot())));
         return Step.sending(
                 follower.withLeader(Optional.of(m.from())),
                 new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastIndex, 0, m.round()));

@@ -112,7 +112,7 @@ final class RaftFlowControl {
         }
         long last =
                 Math.min(leader.log().lastIndex(), leader.leading().matchIndex().get(p) + window);
-        return leader.leading().nextIndex().get(p) <= last;
+        return leader.leading().nextIndex().get(p) <= last && RaftComplete.mayGetEntries(leader, p);
     }
 
     /** Whether leader n has more for member p, and p can take it without filling its memory. */

@@ -53,12 +53,13 @@ final class FrameSplitter extends ByteToMessageDecoder {
         if (length > HEADER_BYTES + MAX_PAYLOAD_BYTES) {
             NettyChannels.abort(context.channel());
         } else if (in.readableBytes() >= length) {
-            hadPreface = true;
+
             boolean isCall = in.getByte(in.readerIndex() + TYPE_OFFSET) == Http2FrameTypes.HEADERS;
             if ((isCall || crowd.isFull()) && ++calls > crowd.maxCalls(hasWaited)) {
                 pause(context);
                 return;
             }
+            hadPreface = true;
             long start = nanos.getAsLong();
             // In the pool, each frame that stays could keep a whole chunk. Long requests would crowd the heap.
             ByteBuf frame = length > MAX_PAYLOAD_BYTES ? Unpooled.directBuffer(length) : Unpooled.buffer(length);

@@ -86,6 +86,14 @@ public final class RaftCompleteBugs {
     }
 
     @Bug(
+            value = "A new leader sends entries to a learner before it has committed any.",
+            method = "mayGetEntries",
+            model = "raft-complete/learner-ahead")
+    public static boolean learnerAhead(Node s, NodeId p) {
+        return true;
+    }
+
+    @Bug(
             value = "A learner that hears from nobody stays loyal to its old leader, and refuses its vote.",
             method = "timeout",
             model = "raft-complete/stays-in-contact")

@@ -15,10 +15,15 @@ import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.RaftComplete;
 import dev.quorate.raft.complete.Role;
 import dev.quorate.suite.ReadRounds;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -42,7 +47,40 @@ final class RaftCauses {
                 Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window, bytes)),
                 Property.step("OnlySentIsMatched", (before, event, after) -> onlySentIsMatched(code, before, event)),
                 Property.step("CommitsAskAQuorum", RaftCauses::commitsAskAQuorum),
-                Property.step("OnlyConflictsTruncate", RaftCauses::onlyConflictsTruncate));
+                Property.step("OnlyConflictsTruncate", RaftCauses::onlyConflictsTruncate),
+                Property.invariant("SomebodyCanWin", m -> somebodyCanWin(code, m)));
+    }
+
+    private static boolean somebodyCanWin(RaftComplete code, ClusterStep<Node, Event, ?> m) {
+        if (m.before().commitIndex() == m.after().commitIndex()
+                && m.before().log().equals(m.after().log())) {
+            return true;
+        }
+        Set<Configuration> all = m.nodes().stream()
+                .map(Node::log)
+                .flatMap(log -> LongStream.rangeClosed(log.snapshot().lastIndex(), log.lastIndex())
+                        .mapToObj(log::configurationAt))
+                .collect(Collectors.toSet());
+        List<NodeId> voters =
+                all.stream().flatMap(one -> one.voters().stream()).distinct().toList();
+        Comparator<NodeId> byLog = Comparator.comparing(
+                n -> m.state(n).log(),
+                Comparator.comparingLong((Log log) -> log.termAt(log.lastIndex()))
+                        .thenComparingLong(Log::lastIndex));
+        List<NodeId> standing = voters.stream()
+                .filter(n -> code.step(m.state(n), new Event.Timeout(n)).state().role() != Role.FOLLOWER)
+                .sorted(byLog.reversed())
+                .toList();
+        return IntStream.range(0, 1 << voters.size())
+                .mapToObj(bits -> those(voters, n -> (bits >> voters.indexOf(n) & 1) == 1))
+                .filter(up -> all.stream().allMatch(one -> one.isQuorum(up)))
+                .allMatch(up -> standing.stream()
+                        .filter(up::contains)
+                        .anyMatch(n -> configuration(m.state(n)).isQuorum(those(up, p -> byLog.compare(p, n) <= 0))));
+    }
+
+    private static Set<NodeId> those(Collection<NodeId> nodes, Predicate<NodeId> which) {
+        return nodes.stream().filter(which).collect(Collectors.toSet());
     }
 
     private static Configuration configuration(Node s) {

@@ -37,7 +37,7 @@ class RulesLinkTest {
         MinorityAnswered LeaderElected LeaderForGood RequestCommitted WriteCommitted AnotherLeads SomebodyLeads
         CatchesUp StepsDown TermsBounded UndisturbedLeader GrantsBindNobody CandidatesDeposeNobody LeadersAreVoters
         VotersHaveCaughtUp FlowControl MatchIndexMonotonic IsAsExpected LeaseReadsLinearizable ContactIsKept
-        TransfersStayInTerm CompletenessByEntryTerm
+        TransfersStayInTerm CompletenessByEntryTerm SomebodyCanWin
         SurvivorsCommit SurvivorsLead AllCatchUp LeaderStays QuorumFollows ReachesSituation LeaderEstablished
         RequestDelivered AllFollow CallersCanJoin HealthyDeliver LoadIsNotBounded Nontriviality ClientsOK
         WritesLinearizable SequentiallyConsistent ReadsBehindWritesLinearizable LocalReadsLinearizable
