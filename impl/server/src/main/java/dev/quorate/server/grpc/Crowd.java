@@ -4,11 +4,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shortens the turns of a port's connections when many calls are refused. The thread reads all sockets before any answer leaves, so
+ * Shortens the turns of a port's connections when they ask for more than fits into memory. The thread reads all sockets before any answer leaves, so
  * limits for each connection alone would add up. Only for the port's thread.
  */
 final class Crowd {
-    /** When this many refusals wait, the connections share this many calls. */
+    /** When this many surplus answers wait, the connections share this many calls. */
     static final int CALLS_PER_ROUND = 4_000;
 
     static final int CALLS_PER_TURN = 1_000;
@@ -22,22 +22,22 @@ final class Crowd {
     /** This many connections may read that far ahead. More must share. */
     private static final int READING_AHEAD = 4;
 
-    /** Refusals are forgotten in batches, which spares a calm port a task for each. */
+    /** Answers are forgotten in batches, which spares a calm port a task for each. */
     private static final int BATCH = 250;
 
-    private int refusals;
+    private int surplus;
     private int waiting;
 
-    /** A call or a watch was refused, or a call cancelled. Until the thread has made its round, it stays in a queue. */
-    void countRefusal(ScheduledExecutorService thread) {
-        if (++refusals % BATCH == 0) {
-            inNextRound(thread, () -> refusals -= BATCH);
+    /** Counts a surplus answer, such as a refusal. It stays in a queue until the thread has made its round. */
+    void count(ScheduledExecutorService thread) {
+        if (++surplus % BATCH == 0) {
+            inNextRound(thread, () -> surplus -= BATCH);
         }
     }
 
-    /** Whether many refusals wait. Every frame counts as a call then, because it may be a request on an open stream. */
+    /** Whether many surplus answers wait. Every frame counts as a call then, because it may be a request on an open stream. */
     boolean isFull() {
-        return refusals >= CALLS_PER_ROUND;
+        return surplus >= CALLS_PER_ROUND;
     }
 
     /** How many calls a connection may begin in this turn. To get a share of a full round, it must have waited. */

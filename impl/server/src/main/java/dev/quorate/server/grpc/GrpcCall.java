@@ -20,6 +20,9 @@ final class GrpcCall implements Call {
     /** A call is not {@link #isReady ready} while this much waits for the client. */
     private static final int QUEUED_BYTES = 512 << 10;
 
+    /** In a crowd that is short of memory, a stream may ask for more only while less than this waits. */
+    private static final int CROWDED_BYTES = 16 << 10;
+
     /** The memory of a queued message, besides its bytes. */
     private static final int MESSAGE_BYTES = 512;
 
@@ -101,7 +104,7 @@ final class GrpcCall implements Call {
             events.receiver = called.begin().apply(this);
         });
         if (hasEnded) {
-            server.crowd.countRefusal(on.eventLoop());
+            server.crowd.count(on.eventLoop());
         }
         begun.request(Integer.MAX_VALUE);
         return events;
@@ -143,7 +146,8 @@ final class GrpcCall implements Call {
             try {
                 server.hold(ofWatches, bytes);
             } catch (StatusException full) {
-                server.crowd.countRefusal(connection.eventLoop());
+                server.crowd.count(connection.eventLoop());
+
                 throw full;
             }
         }
@@ -190,11 +194,22 @@ final class GrpcCall implements Call {
                 requestBytes = 0;
                 inTurn(() -> {
                     hold(-freed);
+                    if (queued > 0 && server.unread.isTight()) {
+                        limitAnswers();
+                    }
                     receiver.received(request);
                 });
             });
             if (hasEnded && !isComplete && queued > 0) {
                 countLateFrame();
+            }
+        }
+
+        /** Requests on a stream are answered even if it is not ready, and one frame can hold a thousand. */
+        private void limitAnswers() {
+            server.crowd.count(connection.eventLoop());
+            if (server.crowd.isFull() && queued > CROWDED_BYTES && !receiver.isUrgent()) {
+                throw UnreadAnswers.tooMany();
             }
         }
 
@@ -240,7 +255,7 @@ final class GrpcCall implements Call {
         @Override
         public void onCancel() {
             if (connection.isActive()) {
-                server.crowd.countRefusal(connection.eventLoop());
+                server.crowd.count(connection.eventLoop());
             }
             onComplete();
         }

@@ -89,9 +89,13 @@ final class UnreadAnswers {
      */
     boolean admits(Call call, long bytes, boolean keepsUp) {
         if (total >= maxBytes && !(bytes <= FEW_BYTES && keepsUp) && !freeUntilBelow(maxBytes)) {
-            call.fail(new StatusException(Code.UNAVAILABLE, "etcdserver: too many answers are unread"));
+            call.fail(tooMany());
         }
         return !call.hasEnded();
+    }
+
+    static StatusException tooMany() {
+        return new StatusException(Code.UNAVAILABLE, "etcdserver: too many answers are unread");
     }
 
     private boolean freeUntilBelow(long limit) {

@@ -85,7 +85,7 @@ class FrameSplitterTest {
                 input.writeMedium(100).writeByte(Http2FrameTypes.HEADERS).writeZero(105);
             }
             one.pipeline().fireChannelRead(input);
-            one.inboundMessages().stream().skip(1).forEach(call -> crowd.countRefusal(one.eventLoop()));
+            one.inboundMessages().stream().skip(1).forEach(call -> crowd.count(one.eventLoop()));
         }
         EmbeddedChannel last = herd.get(99);
         assertEquals(1 + Crowd.CALLS_PER_TURN, herd.get(0).inboundMessages().size());
