@@ -3,6 +3,8 @@ package dev.quorate.judge;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Delivery;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +56,8 @@ record Scenario(Setup setup, List<Line> lines) {
             Letter letter = event.letter();
             Message message = Message.NONE;
             if (letter != null) {
-                int ordinal = names.named(letter.sender, letter.receiver, letter.text())
-                                .indexOf(letter)
-                        + 1;
+                List<Letter> alike = names.named(letter.sender, letter.receiver, letter.text());
+                int ordinal = Collections.binarySearch(alike, letter, Comparator.comparingInt(one -> one.number)) + 1;
                 message = new Message(letter.text(), ordinal, sentIn.getOrDefault(letter, UNKNOWN));
             }
             lines.add(new Line(lines.size() + 1, event.verb(), event.node(), event.argument(), message));

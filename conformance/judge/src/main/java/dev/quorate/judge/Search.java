@@ -107,6 +107,7 @@ final class Search {
 
     private final Judge settings;
     private final Subject subject;
+    private final Progress progress;
     private final Examination examination;
     private final long began = System.nanoTime();
     private final Map<String, Long> counts = new LinkedHashMap<>();
@@ -126,19 +127,25 @@ final class Search {
         if (declared.traits().has(Design.OTHER_QUORUMS)) {
             untested.add("the rules do not cover quorums that are not majorities");
         }
-        subject = declared.with(declared.traits().withFeatures(features));
+        progress = new Progress(settings.progress);
+        subject = declared.with(declared.traits().withFeatures(features)).telling(this::stepped);
         examination = new Examination(subject, settings);
+    }
+
+    /** A cluster that is busy without getting on can take minutes for one run. */
+    private void stepped(int steps) {
+        if (steps > LONG_RUN) {
+            progress.report(() -> String.format(
+                    Locale.ROOT, "at step %,d of a long run; the nodes may answer each other for ever", steps));
+        }
     }
 
     Judgement run() {
         SplittableRandom seeds = new SplittableRandom(settings.seed);
-        Progress progress = new Progress(settings.progress);
-        // A cluster that is busy without getting on can take a minute for one run.
-        Subject watched = subject.telling(steps -> progress.report(() ->
-                String.format(Locale.ROOT, "%,d steps, %d causes", counts.getOrDefault("steps", 0L), breaches.size())
-                        + (steps > LONG_RUN ? String.format(Locale.ROOT, "; at step %,d of a long run", steps) : "")));
         do {
-            take(Driver.play(watched, seeds.nextLong(), settings.ignored));
+            take(Driver.play(subject, seeds.nextLong(), settings.ignored));
+            progress.report(
+                    () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
         } while (!isOver());
         double seconds = seconds();
         isExamining = true;
@@ -251,7 +258,10 @@ final class Search {
 
     /** Plays a run again. A failure that does not repeat says nothing about the rules. */
     static void checkDeterministic(JudgedRun run) {
-        Scenario scenario = run.scenario();
+        // The rest of a long run is mostly a stall that repeats itself.
+        Scenario scenario = run.crash().isEmpty() && run.events().size() > LONG_RUN
+                ? Scenario.of(run, LONG_RUN, false)
+                : run.scenario();
         run.difference(scenario.play(run.subject())).ifPresent(difference -> {
             throw new AdapterException(
                     "The adapter is not deterministic: %s%nLook for clocks, threads, unseeded random numbers, the order of hash sets, and state from an earlier run."
