@@ -42,9 +42,11 @@ MayGetEntries(s, p) == p \in Configuration(s).voters \/ HasCommittedInTerm(s)
 
 \* The state of follower n, which hears of a commit. A demoted node may have led a term, and have
 \* the best log. So it ignores the commit, and keeps its right to stand, until an entry of its last
-\* term is committed or replaced. Replaceable.
+\* term is committed or replaced. Other learners only wait a little. Replaceable.
 AfterCommit(n, unaware, aware) ==
-    IF TermAt(aware.log, aware.commitIndex) = TermAt(aware.log, LastIndex(aware.log)) \/ MayStand(n, aware)
+    IF \/ aware.commitIndex >= LastIndex(aware.log)
+       \/ TermAt(aware.log, aware.commitIndex) = TermAt(aware.log, LastIndex(aware.log))
+       \/ MayStand(n, aware)
     THEN aware
     ELSE unaware
 
@@ -120,7 +122,7 @@ HandleAppendEntries(m) ==
 \* A follower installs the leader's snapshot, unless it knows that everything in it is committed
 \* (thesis, figure 5.3). Safe because a snapshot covers only committed entries. Later entries of the
 \* follower were never committed, unless the two logs agree at the end of the snapshot. See
-\* StateMachineSafety and LogMatching.
+\* StateMachineSafety and LogMatching. AfterCommit only skips a snapshot whose entries the log has.
 HandleInstallSnapshot(m) ==
     LET n == m.to
         s == Adopt(nodes[n], m.term)

@@ -22,7 +22,7 @@ IsChange(entry) == "configuration" \in DOMAIN entry
 
 -----------------------------------------------------------------------------
 \* Node n goes from the state `old` to s.
-AsFollower(n, t, m) ==
+AsFollower(n, t, s, m) ==
     LET replies == {r \in network' : r.type = "AppendEntriesReply" /\ r.from = n /\ r.to = m.from /\ r.term = t}
         Accepts(k) == \E r \in replies : r.success /\ r.matchIndex = k /\ (m.term = t \/ r \notin network)
         asked == Field(m, "round", 0)
@@ -30,8 +30,12 @@ AsFollower(n, t, m) ==
                  If(\E r \in network' \ network : r.type = "RequestVoteReply" /\ r.granted,
                     <<"Vote", m.from, [term |-> m.lastLogTerm, index |-> m.lastLogIndex]>>)
            [] m.type = "AppendEntries" ->
-                 LET k == m.prevLogIndex + Len(m.entries) IN If(Accepts(k), <<"Receive", m.prevLogIndex, k, m.leaderCommit>>)
-           [] m.type = "InstallSnapshot" -> If(Accepts(m.snapshot.lastIndex), <<"Install", m.snapshot.lastIndex>>)
+                 LET k == m.prevLogIndex + Len(m.entries)
+                     ignores == s.commitIndex < m.leaderCommit /\ s.commitIndex < k     \* see AfterCommit
+                 IN  If(Accepts(k), <<"Receive", m.prevLogIndex, k, IF ignores THEN 0 ELSE m.leaderCommit>>)
+           [] m.type = "InstallSnapshot" ->
+                 LET k == m.snapshot.lastIndex
+                 IN  If(Accepts(k), IF s.commitIndex < k THEN <<"Receive", k, k, 0>> ELSE <<"Install", k>>)
            [] OTHER -> <<>>)
         \o If(asked > 0 /\ asked > answered[n][t] /\ \E r \in replies : r.round = asked, <<"Answer", m.term, asked>>)
 
@@ -50,7 +54,7 @@ Steps(n, old, s) ==
         hasLed == old.role = "Leader" /\ t = old.currentTerm
         stands == t # old.currentTerm /\ s.role \in {"Candidate", "Leader"}
     IN  (IF stands THEN << <<"Stand">>, <<"Vote", n, Rules!End(log[n])>> >> ELSE If(t # old.currentTerm, <<"Adopt">>))
-        \o (IF event'.type = "Receive" THEN AsFollower(n, t, event'.message) ELSE <<>>)
+        \o (IF event'.type = "Receive" THEN AsFollower(n, t, s, event'.message) ELSE <<>>)
         \o (IF hasLed \/ s.role = "Leader" THEN AsLeader(t, old, s) ELSE <<>>)
         \o If(event'.type = "Compact", <<"Compact", Covered(s)>>)
         \o If((hasLed /\ s.role # "Leader") \/ (event'.type = "Restart" /\ s.commitIndex < old.commitIndex),

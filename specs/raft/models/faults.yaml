@@ -394,7 +394,7 @@ raft-complete/deaf-leader:
   with: CheckQuorum <- NeverCheck  PROPERTY WriteCommitted
   size: medium
   violates: WriteCommitted
-  distinct: 18579
+  distinct: 11286
 
 raft-complete/drop-the-rest:
   about: >-
@@ -545,7 +545,7 @@ raft-complete/keeps-tail:
   with: Delayed = {}  Installed <- KeepsTail  INVARIANT LogsHaveOneHistory
   size: medium
   violates: LogsHaveOneHistory
-  distinct: 1178
+  distinct: 1244
 
 raft-complete/last-word:
   about: >-
@@ -691,7 +691,7 @@ raft-complete/no-check-quorum:
   with: CheckQuorum <- NeverCheck  PROPERTY StepsDown
   size: medium
   violates: StepsDown
-  distinct: 18579
+  distinct: 11286
   trace: no-check-quorum
 
 raft-complete/no-flow-control:
@@ -1131,7 +1131,7 @@ raft-complete/rules-second-leader:
   with: INVARIANT NeverSecondCommitter
   size: medium
   violates: NeverSecondCommitter
-  distinct: 653
+  distinct: 682
 
 raft-complete/unanswered-round:
   about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
@@ -1155,7 +1155,7 @@ raft-complete/old-transfer:
   with: HandleTimeoutNow <- OldTransfer  CHECK_DEADLOCK FALSE  PROPERTY TransfersStayInTerm
   size: medium
   violates: TransfersStayInTerm
-  distinct: 8666
+  distinct: 9349
 
 raft-complete/old-voters-commit:
   about: "Planted fault: a leader commits a change with the quorum of the configuration before it."
@@ -1163,7 +1163,7 @@ raft-complete/old-voters-commit:
   with: AdvanceCommitIndex <- ByCommittedVoters  CHECK_DEADLOCK FALSE  PROPERTY CommitsAskAQuorum
   size: medium
   violates: CommitsAskAQuorum
-  distinct: 410
+  distinct: 296
 
 raft-complete/overeager-reply:
   about: "Planted fault: a follower acknowledges entries that it has not compared with the leader's."
@@ -1171,7 +1171,7 @@ raft-complete/overeager-reply:
   with: AppendEntriesReply <- WholeLogReply  CHECK_DEADLOCK FALSE  PROPERTY OnlySentIsMatched
   size: medium
   violates: OnlySentIsMatched
-  distinct: 4181
+  distinct: 4461
 
 raft-complete/overwritten-tail:
   about: "Planted fault: a follower drops entries that agree with those of its leader."
@@ -1179,7 +1179,7 @@ raft-complete/overwritten-tail:
   with: Merge <- OneTooShort  CHECK_DEADLOCK FALSE  PROPERTY OnlyConflictsTruncate
   size: medium
   violates: OnlyConflictsTruncate
-  distinct: 166
+  distinct: 172
 
 raft-complete/rules-overeager-reply:
   about: >-
@@ -1188,7 +1188,7 @@ raft-complete/rules-overeager-reply:
   with: AppendEntriesReply <- WholeLogReply  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 13987
+  distinct: 13760
 
 raft-complete/rules-without-configuration:
   about: >-
@@ -1197,7 +1197,7 @@ raft-complete/rules-without-configuration:
   with: Compacted <- WithoutConfiguration  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 855
+  distinct: 894
 
 raft-complete/rules-joined-round:
   about: >-

@@ -436,7 +436,11 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      */
     private static Node afterCommit(NodeId n, Node unaware, Node aware) {
         Log log = aware.log();
-        return log.termAt(aware.commitIndex()) == log.termAt(log.lastIndex()) || mayStand(n, aware) ? aware : unaware;
+        return aware.commitIndex() >= log.lastIndex()
+                        || log.termAt(aware.commitIndex()) == log.termAt(log.lastIndex())
+                        || mayStand(n, aware)
+                ? aware
+                : unaware;
     }
 
     /** The number of entries to send to p: those that p may be missing, as far as flow control allows. */

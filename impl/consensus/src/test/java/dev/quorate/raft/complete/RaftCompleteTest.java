@@ -220,6 +220,18 @@ class RaftCompleteTest {
     }
 
     @Test
+    void aDemotedNodeWithALaterEntryStillStandsAfterASnapshot() {
+        Configuration without = new Configuration(Set.of(N1, N3), Set.of(N2));
+        Log log = RAFT.initial(N2).log().plus(new Entry.Change(1, without)).plus(new Entry.NoOp(2));
+        Step<Node, Message> step = receive(
+                Node.onDisk(2, Optional.of(N2), log),
+                new InstallSnapshot(N1, N2, 3, new Snapshot(1, 1, List.of(), without), 0));
+        assertEquals(Set.of(new AppendEntriesReply(N2, N1, 3, true, 1, 0, 0)), step.messages());
+        assertEquals(
+                Role.PRE_CANDIDATE, happens(step.state(), new Event.Timeout(N2)).role());
+    }
+
+    @Test
     void aLateSnapshotChangesNothingAndIsAcknowledged() {
         Configuration all = new Configuration(Set.of(N1, N2, N3), Set.of());
         InstallSnapshot early = new InstallSnapshot(N1, N2, 1, new Snapshot(1, 1, List.of(), all), 7);
