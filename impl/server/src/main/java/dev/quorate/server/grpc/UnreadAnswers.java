@@ -28,6 +28,9 @@ final class UnreadAnswers {
 
     private long total;
 
+    /** The answers for clients that were just disconnected. The library frees them only after the thread's round. */
+    private long dropped;
+
     /** For how long no stream could send, although some have asked again and again. */
     private long streamsWaited;
 
@@ -99,15 +102,18 @@ final class UnreadAnswers {
     }
 
     private boolean freeUntilBelow(long limit) {
+        boolean mayDrop = dropped < maxBytes / 8;
         while (total >= limit) {
             log.warn("unread", "clients have not read " + (total >> 20) + " MB of answers, so calls wait or fail");
             Map.Entry<Object, Unread> oldest = all.entrySet().iterator().next();
             Unread unread = oldest.getValue();
-            if (nanos.getAsLong() - unread.since() < PATIENCE_NANOS) {
+            if (!mayDrop || nanos.getAsLong() - unread.since() < PATIENCE_NANOS) {
                 return false;
             }
             release(oldest.getKey());
             NettyChannels.abort(unread.connection());
+            dropped += unread.bytes();
+            unread.connection().eventLoop().execute(() -> dropped -= unread.bytes());
         }
         return true;
     }

@@ -1,12 +1,15 @@
 package dev.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.server.peers.RateLimitedLog;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.helpers.NOPLogger;
@@ -15,6 +18,21 @@ class UnreadAnswersTest {
     private long nanos;
     private final UnreadAnswers unread =
             new UnreadAnswers(100, () -> nanos, new RateLimitedLog(NOPLogger.NOP_LOGGER, () -> nanos));
+
+    @Test
+    void disconnectingMakesRoomOnlyOnceInARound() {
+        EmbeddedChannel first = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+        Channel second = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+        for (Channel client : List.of(first, second)) {
+            unread.add(client, client, 80);
+            nanos += 4_000_000_000L;
+            unread.makeRoomForStreams();
+        }
+        assertEquals(List.of(false, true), List.of(first.isOpen(), second.isOpen()));
+        first.runPendingTasks();
+        unread.makeRoomForStreams();
+        assertFalse(second.isOpen());
+    }
 
     /** Each of its calls ends before the answer is old. */
     @ParameterizedTest
