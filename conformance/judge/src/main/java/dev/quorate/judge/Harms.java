@@ -34,6 +34,9 @@ final class Harms {
     /** The highest position that each node has had. A restart does not undo a loss. */
     private final long[] passed = new long[Traits.MAX_NODES + 1];
 
+    /** The highest index that a read has shown to its client. */
+    private long lastRead;
+
     void proposed(String command) {
         if (!proposed.add(command)) {
             repeated.add(command);
@@ -126,13 +129,18 @@ final class Harms {
                 : Optional.empty();
     }
 
-    /** The index up to which a read that begins now must see the commands. */
-    long visible() {
-        return succeeded.stream().mapToLong(Fact.Succeeded::index).reduce(newest(), Math::max);
+    /** The index up to which a read that begins now must see the commands.
+     *
+     * @param knowsReplies whether the judge hears what clients are told. If not, they may know of any applied command */
+    long visible(boolean knowsReplies) {
+        return succeeded.stream()
+                .mapToLong(Fact.Succeeded::index)
+                .reduce(knowsReplies ? lastRead : newest(), Math::max);
     }
 
     /** @param visible what {@link #visible} was when the read began */
     Optional<Breach> answers(int node, Fact.Answered answer, long visible) {
+        lastRead = Math.max(lastRead, answer.index());
         if (answer.index() >= visible) {
             return Optional.empty();
         }

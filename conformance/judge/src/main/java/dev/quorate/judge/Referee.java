@@ -142,9 +142,11 @@ final class Referee {
         isStarting = event.verb() == Verb.START;
         switch (event.verb()) {
             case PROPOSE -> harms.proposed(Verb.Argument.COMMAND.prefix + event.argument());
-            case READ -> reads.putIfAbsent(event.argument(), new Read(step, harms.visible()));
+            case READ ->
+                reads.putIfAbsent(event.argument(), new Read(step, harms.visible(traits.has(Traits.Feature.REPLIES))));
             // Its quorum may have answered at any time before.
-            case LEASE_READ -> reads.putIfAbsent(event.argument(), new Read(0, harms.visible()));
+            case LEASE_READ ->
+                reads.putIfAbsent(event.argument(), new Read(0, harms.visible(traits.has(Traits.Feature.REPLIES))));
             case RESTART -> {
                 lastRestart = events;
                 applying &= ~NodeSet.of(event.node());

@@ -623,6 +623,11 @@ class RefereeTest {
         acknowledges(2, 1, A);
         referee.expect(new Event(Verb.LEASE_READ, 3, 3), 8);
         saw(1, new Fact.Applied(1, "c1"));
+        // No client knows of the command, until r6 shows it.
+        referee.expect(new Event(Verb.LEASE_READ, 3, 5), 9);
+        saw(3, new Fact.Answered(5, 0));
+        referee.expect(new Event(Verb.LEASE_READ, 1, 6), 9);
+        saw(1, new Fact.Answered(6, 1));
         referee.expect(new Event(Verb.LEASE_READ, 3, 4), 9);
         saw(3, new Fact.Answered(3, 0));
         assertBroken();

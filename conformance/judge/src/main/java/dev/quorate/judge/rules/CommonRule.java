@@ -8,7 +8,7 @@ public enum CommonRule implements Rule {
     AGREEMENT(Kind.HARM, "All nodes apply the same commands, each at the same index."),
     DURABILITY(Kind.HARM, "A command that has succeeded is never lost."),
     FINAL_REFUSALS(Kind.HARM, "A command that was refused is never applied."),
-    FRESH_READS(Kind.HARM, "A read sees every command that was applied, or had succeeded, before the read began."),
+    FRESH_READS(Kind.HARM, "A read sees every command that a client could know of before the read began."),
     PROGRESS(Kind.PROGRESS, "When the faults end, every voter applies a new command, and clients are answered."),
     AVAILABILITY(
             Kind.PROGRESS, "A healthy majority serves clients and keeps its leader, without the other nodes (§2)."),

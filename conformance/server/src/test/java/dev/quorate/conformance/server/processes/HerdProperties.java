@@ -157,7 +157,7 @@ class HerdProperties {
                 byte[] requests = bursts.get(ends.size() % bursts.size());
                 ends.add(threads.submit(() -> client.exchange(requests, count, served, () -> {
                     sent.countDown();
-                    Uninterruptibles.awaitUninterruptibly(mayRead, 1, TimeUnit.MINUTES);
+                    var unusedInTime = Uninterruptibles.awaitUninterruptibly(mayRead, 1, TimeUnit.MINUTES);
                 })));
             }
             // Long requests do not fit into the sockets.
