@@ -121,8 +121,9 @@ HandleAppendEntries(m) ==
 
 \* A follower installs the leader's snapshot, unless it knows that everything in it is committed
 \* (thesis, figure 5.3). Safe because a snapshot covers only committed entries. Later entries of the
-\* follower were never committed, unless the two logs agree at the end of the snapshot. See
-\* StateMachineSafety and LogMatching. AfterCommit only skips a snapshot whose entries the log has.
+\* follower were never committed, unless the two logs agree at the end of the snapshot.
+\* AfterCommit only skips a snapshot whose entries the log has. See
+\* StateMachineSafety and LogMatching.
 HandleInstallSnapshot(m) ==
     LET n == m.to
         s == Adopt(nodes[n], m.term)
