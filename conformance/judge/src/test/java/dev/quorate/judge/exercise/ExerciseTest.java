@@ -77,7 +77,7 @@ class ExerciseTest {
             while (role != null) { }                  @ the step does not end at MyRaft.java:8
             timeout();                                @ StackOverflowError at MyRaft.java:8
             termAt(5);                                @ for length 0 at MyRaft.java:8
-            commitIndex = -1;                         @ commitIndex is negative
+            currentTerm++; commitIndex = -1;          @ commitIndex is negative
             send(new RequestVote(id, "n9", 1, 0, 0)); @ lastLogTerm=0] at MyRaft.java:8
             System.out.println("term " + currentTerm); termAt(5); @ printed   term 0
             """)
