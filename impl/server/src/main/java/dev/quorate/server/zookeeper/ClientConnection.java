@@ -15,6 +15,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The pings of a slow reader may be behind thousands of requests. This much memory may be used to reach them. */
     private static final int READ_AHEAD_BYTES = 1 << 20;
 
-    /** The encoded copy of a znode's data is outside the heap, where there is more room. */
+    /** The encoded copy of a znode's data is outside the heap, where there is more room. TLS needs that for its own copies. */
     private static final int COPY_TO_RESERVED = 4;
 
     /** Linux reports progress only when a third of this has left. With its own 4 MB, a slow reader would seem dead. */
@@ -385,20 +386,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private void write() {
         long sentBefore = sent;
-        while (channel.isWritable() && !unread.isEmpty() && !holdsBack()) {
-            sent++;
-            port.statistics.sent++;
-            port.limitUnread(-1);
-            Unread next = unread.remove();
-            release(next);
-            ByteBuf packet = Packets.write(channel.alloc(), next.records());
-            long copy =
-                    next.bytes() == 0 && packet.readableBytes() > FEW_BYTES ? packet.capacity() / COPY_TO_RESERVED : 0;
-            count(copy);
-            ChannelFuture written = channel.write(packet);
-            if (next.bytes() + copy > 0) {
-                var unused = written.addListener(done -> count(-next.bytes() - copy));
+        try {
+            while (channel.isWritable() && !unread.isEmpty() && !holdsBack()) {
+                writeNext();
             }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // The client must not get a later reply in place of this one.
+            fail(e);
+            return;
         }
         // With TLS, even an empty flush would wait behind a full socket.
         if (sent > sentBefore) {
@@ -416,6 +411,27 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 handlePackets();
             });
         }
+    }
+
+    private void writeNext() {
+        sent++;
+        port.statistics.sent++;
+        port.limitUnread(-1);
+        Unread next = unread.remove();
+        release(next);
+        ByteBuf packet = Packets.write(channel.alloc(), next.records());
+        boolean isLong = packet.readableBytes() > FEW_BYTES;
+        boolean isCopiedAgain = isLong && channel.pipeline().get(SslHandler.class) != null;
+        long copy = next.bytes() == 0 && isLong ? packet.capacity() / (isCopiedAgain ? 1 : COPY_TO_RESERVED) : 0;
+        count(copy);
+        // Until a flush, TLS gathers packets in ever larger buffers.
+        ChannelFuture written = isCopiedAgain ? channel.writeAndFlush(packet) : channel.write(packet);
+        var unused = written.addListener(done -> {
+            count(-next.bytes() - copy);
+            if (!done.isSuccess() && isOpen()) {
+                fail(done.cause());
+            }
+        });
     }
 
     @Override
