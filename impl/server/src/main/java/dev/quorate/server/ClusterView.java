@@ -125,7 +125,7 @@ record ClusterView(
 
     @Override
     public CompletableFuture<?> promote(String name) {
-        return asOperator(client -> changes(client).add(new NodeId(name)));
+        return asOperator(client -> changes(client).promote(new NodeId(name)));
     }
 
     @Override

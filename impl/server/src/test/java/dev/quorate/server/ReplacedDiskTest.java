@@ -13,6 +13,7 @@ import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.grpc.CallException;
+import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -284,6 +286,11 @@ class ReplacedDiskTest {
             Await.until("it says why", () -> trouble(cluster, ONE).contains(EMPTIED));
             try (AdminClient admin =
                     AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {
+                Await.until(
+                        "the new voters have met",
+                        () -> admin.members().members().stream()
+                                .skip(1)
+                                .allMatch(one -> one.condition() == Condition.CONNECTED));
                 Await.until("it is admitted, but not added yet", () -> {
                     admin.change(ONE, MemberStep.LEAVE);
                     admin.change(ONE, MemberStep.ADMIT);
@@ -298,6 +305,25 @@ class ReplacedDiskTest {
             }
             put(client, "later", "v");
             assertEquals(Optional.of("v"), EtcdClient.await(client.get("k")));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aLearnerThatIsAwayIsNotPromoted() throws IOException {
+        try (TestCluster cluster = TestCluster.of(1, folder);
+                AdminClient admin =
+                        AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {
+            cluster.move(TWO);
+            cluster.start(TWO);
+            Await.until("it has applied", () -> admin.members().members().size() == 2);
+            MemberChanges changes = new MemberChanges(admin, doing -> {}, Duration.ofMinutes(1));
+            changes.add(TWO, Role.LEARNER);
+            cluster.stop(TWO);
+            Await.until("it is missed", () -> admin.members().members().get(1).condition() == Condition.AWAY);
+            String why = assertThrows(IllegalArgumentException.class, () -> changes.promote(TWO))
+                    .getMessage();
+            assertTrue(why.contains("in sync with leader"), why);
         }
     }
 

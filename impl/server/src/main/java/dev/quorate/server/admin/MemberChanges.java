@@ -73,6 +73,14 @@ public final class MemberChanges {
         join(id, role);
     }
 
+    /** Lets a learner vote. It does not wait for one that is away, because the caller may have given up when that returns. */
+    public void promote(NodeId id) {
+        if (find(id).condition() == Condition.AWAY) {
+            throw new IllegalArgumentException("can only promote a learner member which is in sync with leader");
+        }
+        add(id);
+    }
+
     /** Lets a member take part again that runs with an empty data folder, because it has lost its disk. */
     public void replace(NodeId id) {
         MemberStatus member = find(id);
