@@ -142,7 +142,9 @@ final class WatchStream implements Receiver<WatchRequest> {
             end = next;
         }
         if (end > 0) {
-            sendAll(watch, selected.subList(0, end));
+            List<Event> first = selected.subList(0, end);
+            // A failure ends only this stream. The hub has passed these events for all others, too.
+            call.attempt(() -> sendAll(watch, first));
             // It has filled the stream. When there is room again, the other watches come first.
             if (!isReady() && watches.remove(watch.id, watch)) {
                 watches.put(watch.id, watch);

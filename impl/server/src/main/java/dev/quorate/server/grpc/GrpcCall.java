@@ -24,7 +24,7 @@ final class GrpcCall implements Call {
     private static final int CROWDED_BYTES = 16 << 10;
 
     /** The memory of a queued message, besides its bytes. */
-    private static final int MESSAGE_BYTES = 512;
+    static final int MESSAGE_BYTES = 512;
 
     /** The memory of a call itself. */
     private static final int CALL_BYTES = 4 << 10;
@@ -351,8 +351,8 @@ final class GrpcCall implements Call {
             hasSentHeaders = true;
             call.sendHeaders(new Metadata());
         }
-        call.sendMessage(message);
-        if (!hasEnded && (method.isStream() ? !call.isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
+        server.sendOrAbort(connection, () -> call.sendMessage(message));
+        if (!hasEnded() && (method.isStream() ? !call.isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
             queued += bytes + MESSAGE_BYTES;
             server.unread.add(this, connection, bytes + MESSAGE_BYTES);
         }

@@ -25,7 +25,6 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status.Code;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -124,6 +123,15 @@ public final class GrpcServer implements AutoCloseable {
         NettyChannels.abort(connection);
     }
 
+    /** Writes to a connection. If memory for sockets runs out, its client must not miss only this message, nor other clients theirs. */
+    void sendOrAbort(Channel connection, Runnable write) {
+        try {
+            write.run();
+        } catch (OutOfMemoryError e) {
+            abort(connection, e.toString());
+        }
+    }
+
     /** The library tells only these addresses of a connection. */
     private record Ends(SocketAddress local, SocketAddress remote) {}
 
@@ -159,7 +167,7 @@ public final class GrpcServer implements AutoCloseable {
                 .channelFactory(() -> entrance)
                 .bossEventLoopGroup(group)
                 .workerEventLoopGroup(group)
-                .withChildOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT)
+                .withChildOption(ChannelOption.ALLOCATOR, NettyChannels.BUFFERS)
                 // The port has set it. On a connection that has ended, it would fail with a stack trace.
                 .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .directExecutor()

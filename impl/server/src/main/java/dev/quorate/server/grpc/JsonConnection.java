@@ -63,6 +63,12 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private final SharedMemory.Account incomplete;
 
+    /** The memory of the answers that the socket has not taken yet. */
+    private long queued;
+
+    /** Whether somebody was told that the call is not ready. */
+    private boolean isAwaited;
+
     JsonConnection(Methods methods, GrpcServer server, Channel connection) {
         this.methods = methods;
         this.server = server;
@@ -211,8 +217,23 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private ChannelFuture write(ChannelHandlerContext context, HttpContent part) {
         ChannelPromise promise = context.newPromise();
-        server.unread.add(promise, context.channel(), part.content().readableBytes());
-        return context.writeAndFlush(part, promise).addListener(written -> server.unread.release(promise));
+        long bytes = (long) part.content().readableBytes() + GrpcCall.MESSAGE_BYTES;
+        queued += bytes;
+        server.unread.add(promise, context.channel(), bytes);
+        return context.writeAndFlush(part, promise).addListener(written -> {
+            queued -= bytes;
+            server.unread.release(promise);
+            if (!written.isSuccess()) {
+                NettyChannels.abort(context.channel());
+            } else if (isAwaited && queued == 0) {
+                isAwaited = false;
+                context.executor().execute(this::wakeCall);
+            }
+        });
+    }
+
+    private void wakeCall() {
+        current.filter(JsonCall::isReady).ifPresent(JsonCall::ready);
     }
 
     @Override
@@ -237,7 +258,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        current.filter(JsonCall::isReady).ifPresent(JsonCall::ready);
+        wakeCall();
         context.fireChannelWritabilityChanged();
     }
 
@@ -327,7 +348,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         private void send(MessageLite message, Supplier<String> printed) {
-            if (hasEnded || !server.unread.admits(this, message.getSerializedSize(), isReady())) {
+            if (hasEnded || !server.unread.admits(this, message.getSerializedSize(), queued == 0)) {
                 return;
             }
             String json = printed.get();
@@ -346,7 +367,9 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         private void writeLine(String json) {
-            var unused = write(context, new DefaultHttpContent(utf8(context.alloc(), json + "\n")));
+            server.sendOrAbort(context.channel(), () -> {
+                var unused = write(context, new DefaultHttpContent(utf8(context.alloc(), json + "\n")));
+            });
         }
 
         @Override
@@ -403,7 +426,9 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
         @Override
         public boolean isReady() {
-            return !hasEnded && context.channel().isWritable();
+            boolean isReady = !hasEnded && context.channel().isWritable() && (queued == 0 || !server.unread.isTight());
+            isAwaited |= !isReady;
+            return isReady;
         }
     }
 }

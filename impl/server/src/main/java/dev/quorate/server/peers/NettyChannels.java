@@ -3,6 +3,7 @@ package dev.quorate.server.peers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -32,6 +33,12 @@ public final class NettyChannels {
     /** How many bytes Netty buffers for one socket before the channel is not writable; see {@link Outbox}. */
     static final WriteBufferWaterMark HELD = new WriteBufferWaterMark(128 * 1024, 512 * 1024);
 
+    /**
+     * Makes the buffers of all sockets. Netty's default reuses some chunks only when all of their buffers are free. One unread
+     * message then keeps a whole chunk, and a few slow clients among many fast ones take all memory.
+     */
+    public static final ByteBufAllocator BUFFERS = PooledByteBufAllocator.DEFAULT;
+
     private NettyChannels() {}
 
     /** Threads for sockets. They do not keep the process alive. */
@@ -50,6 +57,7 @@ public final class NettyChannels {
                 .group(group)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout.toMillis())
+                .option(ChannelOption.ALLOCATOR, BUFFERS)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, HELD)
