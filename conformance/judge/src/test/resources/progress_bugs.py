@@ -171,5 +171,45 @@ class ReplyWaitsForTheNext(Node):
             super().report(kind, **fields)
 
 
+class WaitsForAllAtFirst(Node):
+    """Not from a report. A new node stands only when it has met all others, or a candidate."""
+
+    met = frozenset()
+
+    def tick(self):
+        if self.term > 0 or len(self.met) == len(self.peers):
+            super().tick()
+        for peer in self.peers if self.term == 0 else []:
+            self.send("Other", peer, text="Hello")
+
+    def deliver(self, sender, m):
+        self.met |= {sender}
+        super().deliver(sender, m)
+
+
+class IdleLeaderNeedsAll(Node):
+    """Not from a report. Without clients, a leader steps down if one follower is silent."""
+
+    silence = {}
+
+    def on_vote(self, voter):
+        super().on_vote(voter)
+        self.silence = dict.fromkeys(self.peers, 0)
+
+    def propose(self, command):
+        self.silence = dict.fromkeys(self.peers, 0)
+        super().propose(command)
+
+    def on_ack(self, follower, m):
+        self.silence[follower] = 0
+        super().on_ack(follower, m)
+
+    def tick(self):
+        self.silence = {peer: ticks + 1 for peer, ticks in self.silence.items()}
+        if self.role == "leader" and max(self.silence.values()) > 10:
+            self.role = "follower"
+        super().tick()
+
+
 main.__globals__["Node"] = globals()[sys.argv[2]]
 main()

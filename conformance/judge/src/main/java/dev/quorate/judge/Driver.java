@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * in one run is common or absent in another (Groce et al., "Swarm Testing", ISSTA 2012).
  */
 final class Driver {
+    private static final int REST_TICKS = 40;
+
     final JudgedRun run;
     private final SplittableRandom random;
 
@@ -77,16 +79,17 @@ final class Driver {
         JudgedRun played = new JudgedRun(subject, setup).play(run -> {
             Driver driver = new Driver(run, random, hasOneClock);
             int steps = setup.nodes() * (100 << random.nextInt(3));
-            if (driver.chance(0.33)) {
-                new Swarm(driver).play(steps);
-            } else {
-                Episodes episodes = new Episodes(driver);
-                while (run.steps() < steps) {
-                    episodes.next();
-                }
+            // Some clusters lack a minority from their first step on, and some lose it after a long calm.
+            boolean isCold = setup.seed() % 25 == 0;
+            boolean rests = setup.seed() % 19 == 0;
+            if (!isCold) {
+                driver.causeFaults(steps);
             }
             if (!ignored.contains(CommonRule.PROGRESS) && run.referee().isMonitoring()) {
-                Recovery.demand(run, driver.ending(ignored));
+                if (rests) {
+                    driver.rest();
+                }
+                Recovery.demand(run, driver.ending(ignored, isCold || rests ? 0.8 : 0.25));
             } else {
                 Recovery.allow(run);
             }
@@ -99,6 +102,28 @@ final class Driver {
                 .orElse(played);
     }
 
+    private void causeFaults(int steps) {
+        if (chance(0.33)) {
+            new Swarm(this).play(steps);
+        } else {
+            Episodes episodes = new Episodes(this);
+            while (run.steps() < steps) {
+                episodes.next();
+            }
+        }
+    }
+
+    /** Time passes without faults or clients. */
+    private void rest() {
+        if (run.delivery() == Delivery.VIEWS) {
+            run.execute(Verb.PARTITION, Event.ALL, 0);
+        }
+        for (int ticks = 0; ticks < REST_TICKS; ticks++) {
+            run.execute(Verb.TICK, Event.ALL, 0);
+            Recovery.deliverAmong(run, NodeSet.all(run.setup().nodes()));
+        }
+    }
+
     private static Optional<Referee.Noted> stall(JudgedRun run) {
         return run.referee().noted().stream()
                 .filter(noted -> noted.rule().kind() == Rule.Kind.PROGRESS)
@@ -106,9 +131,9 @@ final class Driver {
     }
 
     /** Waiting for a stable leader takes many steps, so most runs end plainly. */
-    private Ending ending(Set<Rule> ignored) {
+    private Ending ending(Set<Rule> ignored, double oddsOfMinority) {
         boolean isIdle = chance(0.15) && !ignored.contains(CommonRule.IDLE);
-        int minority = chance(0.25) && !ignored.contains(CommonRule.AVAILABILITY) ? minority() : 0;
+        int minority = chance(oddsOfMinority) && !ignored.contains(CommonRule.AVAILABILITY) ? minority() : 0;
         List<Fault> faults = Stream.of(Fault.values())
                 .filter(fault -> fault.isPossible(run.traits()))
                 .toList();
@@ -123,7 +148,7 @@ final class Driver {
             chosen |= Recovery.isMinority(run, chosen | NodeSet.of(node)) ? NodeSet.of(node) : 0;
             node = anyNode();
         }
-        return chosen & NodeSet.of(run.referee().monitor().config().members());
+        return chosen;
     }
 
     // Random values.
@@ -200,24 +225,28 @@ final class Driver {
     }
 
     /**
-     * Delivers a message. Eager clients give a new leader a command at once. When it is applied, they read at the former
+     * Delivers a message. Eager clients give a new leader a read and a command at once. When that is applied, they read at the former
      * leaders, which may not know yet that their state is stale.
      */
     void deliver(Letter letter) {
         Referee referee = run.referee();
         long newest = referee.newest();
+        Verb read = hasOneClock ? Verb.LEASE_READ : Verb.READ;
+        boolean readsEagerly = hasEagerClients && requests.contains(read);
         run.deliver(letter);
         if (referee.leaders() > leaders) {
             leaders = referee.leaders();
             formerLeaders |= NodeSet.of(referee.leader());
             isLeaderNew = true;
+            if (readsEagerly) {
+                run.request(read, referee.leader());
+            }
             if (hasEagerClients) {
                 run.request(Verb.PROPOSE, referee.leader());
             }
         } else if (isLeaderNew && referee.newest() > newest) {
             isLeaderNew = false;
-            Verb read = hasOneClock ? Verb.LEASE_READ : Verb.READ;
-            if (hasEagerClients && requests.contains(read)) {
+            if (readsEagerly) {
                 NodeSet.list(formerLeaders & ~NodeSet.of(referee.leader())).forEach(node -> run.request(read, node));
             }
         }

@@ -3,6 +3,7 @@ package dev.quorate.judge;
 import dev.quorate.judge.adapter.Entry;
 import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits.Delivery;
+import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Config;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,6 +97,8 @@ final class Episodes {
         if (!reigns.isEmpty() && driver.chance(0.2)) {
             begin(NodeSet.all(nodes));
             return leader;
+        } else if (driver.hasOneClock && !reigns.isEmpty() && driver.chance(0.15)) {
+            return challenge(leader);
         } else if (driver.hasOneClock && driver.chance(0.6)) {
             // A lease ends within a few ticks, so only a successor that commits at once can show a wrong one.
             int successor = elect(gather(NodeSet.all(nodes) & ~NodeSet.of(leader)), true);
@@ -180,9 +183,13 @@ final class Episodes {
     }
 
     private void begin(int members) {
-        group = members;
         deaf = 0;
         first = run.letters().size();
+        regroup(members);
+    }
+
+    private void regroup(int members) {
+        group = members;
         if (run.delivery() == Delivery.VIEWS) {
             run.execute(Verb.PARTITION, Event.ALL, members);
         }
@@ -254,6 +261,30 @@ final class Episodes {
             }
             driver.deliverOneOf(ready, true);
         }
+    }
+
+    /**
+     * A leader renews its lease with all but one node, until that one stands. The voters must then refuse it, even if they have
+     * just restarted. Returns whoever leads afterwards.
+     */
+    private int challenge(int leader) {
+        begin(NodeSet.all(nodes));
+        driver.tick(leader);
+        exchange(ALL_MESSAGES, () -> false);
+        int others = NodeSet.all(nodes) & ~NodeSet.of(leader);
+        int candidate = driver.oneOf(NodeSet.list(others));
+        boolean restarts = run.traits().has(Feature.RESTARTS) && driver.chance(0.5);
+        begin(NodeSet.all(nodes) & ~NodeSet.of(candidate));
+        for (int ticks = 0; ticks < JudgedRun.MAX_TICKS && !stands(candidate, first); ticks++) {
+            exchange(ALL_MESSAGES, () -> false);
+            if (restarts) {
+                NodeSet.list(group & others).forEach(voter -> run.execute(Verb.RESTART, voter, 0));
+            }
+            driver.tick(candidate);
+        }
+        regroup(others);
+        exchange(ALL_MESSAGES, () -> false);
+        return run.referee().leader();
     }
 
     // The work of a leader.

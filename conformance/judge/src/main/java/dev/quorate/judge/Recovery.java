@@ -75,16 +75,22 @@ final class Recovery {
 
         referee = run.referee();
         old = run.lastNumber();
-        running = NodeSet.all(run.setup().nodes()) & ~(lasting.fault() == Fault.DOWN ? lasting.minority() : 0);
+        running = nodesUp();
+    }
+
+    private int nodesUp() {
+        return NodeSet.all(run.setup().nodes()) & ~(lasting.fault() == Fault.DOWN ? lasting.minority() : 0);
     }
 
     /**
      * Ends the random faults, and notes a breach if the cluster does not recover. First it must serve clients without the
-     * minority. Then that returns, perhaps while the clients pause. At last, all must serve clients.
+     * minority. The clients may then pause, before and after it returns. At last, all must serve clients.
      */
     static void demand(JudgedRun run, Ending ending) {
         run.heals(ending);
+        boolean idlesWhileDown = ending.isIdle() && ending.minority() != 0 && ending.fault() == Fault.DOWN;
         boolean isWell = (ending.minority() == 0 || keeps(run, CommonRule.AVAILABILITY, ending))
+                && (!idlesWhileDown || keeps(run, CommonRule.IDLE, ending))
                 && (!ending.isIdle() || keeps(run, CommonRule.IDLE, Ending.PLAIN));
         if (isWell) {
             keeps(run, CommonRule.PROGRESS, Ending.PLAIN);
@@ -129,7 +135,7 @@ final class Recovery {
         // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
         boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
         for (; round < deadline && missing().isPresent(); round++) {
-            if (round == rounds / 2) {
+            if (round >= rounds / 2) {
                 stopRemovedNodes();
             }
             if (run.delivery() != Delivery.VIEWS) {
@@ -185,7 +191,7 @@ final class Recovery {
 
     /** Removed nodes may disturb the others for ever, so an operator shuts them down (thesis, section 4.2.3). */
     private void stopRemovedNodes() {
-        running &= members(referee.monitor());
+        running = nodesUp() & members(referee.monitor());
     }
 
     private static int members(Monitor monitor) {
@@ -321,8 +327,10 @@ final class Recovery {
     }
 
     private String condition() {
-        return lasting.condition()
-                + (rule == CommonRule.IDLE ? " or clients" : isWaiting ? " or further commands" : "");
+        if (rule == CommonRule.IDLE) {
+            return lasting.condition() + (lasting.minority() == 0 ? " or clients" : " and no clients");
+        }
+        return lasting.condition() + (isWaiting ? " or further commands" : "");
     }
 
     /**

@@ -51,8 +51,12 @@ final class Referee {
         }
     }
 
-    /** A read, with the step in which it began and the index that it must see. */
-    private record Read(int step, long visible) {}
+    /**
+     * A read, with the step in which it began and the index that it must see.
+     *
+     * @param obsolete how many of the run's configurations were replaced by a committed one by then
+     */
+    private record Read(int step, long visible, int obsolete) {}
 
     private final Traits traits;
     private Monitor monitor;
@@ -142,11 +146,9 @@ final class Referee {
         isStarting = event.verb() == Verb.START;
         switch (event.verb()) {
             case PROPOSE -> harms.proposed(Verb.Argument.COMMAND.prefix + event.argument());
-            case READ ->
-                reads.putIfAbsent(event.argument(), new Read(step, harms.visible(traits.has(Traits.Feature.REPLIES))));
+            case READ -> beginRead(event.argument(), step);
             // Its quorum may have answered at any time before.
-            case LEASE_READ ->
-                reads.putIfAbsent(event.argument(), new Read(0, harms.visible(traits.has(Traits.Feature.REPLIES))));
+            case LEASE_READ -> beginRead(event.argument(), 0);
             case RESTART -> {
                 lastRestart = events;
                 applying &= ~NodeSet.of(event.node());
@@ -156,6 +158,11 @@ final class Referee {
             }
             default -> {}
         }
+    }
+
+    private void beginRead(int number, int step) {
+        int obsolete = isOutsideTheRules() ? 0 : monitor.configs().lastIndexOf(monitor.config());
+        reads.putIfAbsent(number, new Read(step, harms.visible(traits.has(Traits.Feature.REPLIES)), obsolete));
     }
 
     /**
@@ -319,7 +326,10 @@ final class Referee {
     private void checkQuorum(int node, Fact.Answered answer, int[] clock) {
         int began = read(answer).step();
         IntPredicate isSilent = other -> other >= clock.length || clock[other] < began;
-        if (began > 0 && monitor.configs().stream().allMatch(config -> config.isQuorum(isSilent))) {
+        if (began > 0
+                && monitor.configs().stream()
+                        .skip(read(answer).obsolete())
+                        .allMatch(config -> config.isQuorum(isSilent))) {
             List<Integer> silent =
                     IntStream.range(1, clock.length).filter(isSilent).boxed().toList();
             note(CommonRule.READ_QUORUM.broken(

@@ -150,7 +150,9 @@ class ProgramTest {
                 "CommitNeedsOneMore",
                 "TimeoutIsDrawnOnce",
                 "DeposedLeaderHasNoTimer",
-                "LostMessagesFillTheWindow"
+                "LostMessagesFillTheWindow",
+                "WaitsForAllAtFirst",
+                "IdleLeaderNeedsAll"
             })
     void theDefaultSearchFindsABugOfProgress(String name) {
         Judgement judgement = judgeVariant(name, (int) Judge.DEFAULT_STEPS);

@@ -76,6 +76,9 @@ class RefereeTest {
     }
 
     private void acknowledges(int node, int term, Entry... log) {
+        if (referee.monitor().storedAt(node).term() < term) {
+            stores(node, new StoreTerm(term, 0));
+        }
         stores(node, new StoreLog(1, List.of(log)));
         sends(node, 1, new Ack(term, log.length));
     }
@@ -239,6 +242,28 @@ class RefereeTest {
         assertBroken();
         assertEquals(List.of(Config.of(4)), referee.configsWithout(NodeSet.of(3)));
         assertEquals(List.of(Config.of(3), Config.of(4)), referee.configsWithout(NodeSet.of(2)));
+    }
+
+    @Test
+    void aFollowerStoresTheTermOfALeaderThatItHasNotVotedFor() {
+        n1LeadsWith(A);
+        stores(3, new StoreLog(1, List.of(A)));
+        sends(3, 1, new Ack(1, 1));
+        assertBroken("AckOnDisk");
+    }
+
+    @Test
+    void aQuorumOfAnObsoleteConfigurationConfirmsNoRead() {
+        aLeaderAndOneFollowerCommit();
+        Entry four = Entry.config(1, List.of(1, 2, 3, 4));
+        Entry five = Entry.config(1, List.of(1, 2, 3, 4, 5));
+        stores(1, new StoreLog(2, List.of(four)));
+        List.of(2, 4).forEach(node -> acknowledges(node, 1, A, four));
+        stores(1, new StoreLog(3, List.of(five)));
+        List.of(2, 4).forEach(node -> acknowledges(node, 1, A, four, five));
+        referee.expect(new Event(Verb.READ, 1, 3), 9);
+        referee.saw(1, new Fact.Answered(3, 1), new int[] {0, 11, 10, 0, 0, 0});
+        assertBroken("ReadQuorum");
     }
 
     @Test
@@ -519,6 +544,7 @@ class RefereeTest {
 
     @Test
     void aSnapshotReplacesEntriesOnlyIfTheyAreCommitted() {
+        stores(3, new StoreTerm(1, 0));
         n1LeadsWith(A, B);
         acknowledges(2, 1, A);
         stores(3, new StoreSnapshot(1, 1));

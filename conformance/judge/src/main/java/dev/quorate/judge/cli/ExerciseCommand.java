@@ -88,7 +88,8 @@ final class ExerciseCommand implements Callable<Integer> {
             number++;
             String name = "%d %-11s".formatted(number, stage.name().toLowerCase(Locale.ROOT));
             console.progress(name);
-            Grader.Result result = grader.grade(stage);
+            Grader.Result result = grader.reportingTo(text -> console.progress(name + "  " + text))
+                    .grade(stage);
             console.line(result.passed() ? "%s  ok, %,d steps" : "%s  FAILED", name, result.steps());
             result.report().forEach(line -> console.text("    " + line));
             if (!result.passed()) {

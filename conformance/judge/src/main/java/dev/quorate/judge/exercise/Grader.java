@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Lets the judge search a student's Raft for broken rules, and explains the first failure. */
@@ -31,6 +32,7 @@ public final class Grader {
     private final Path folder;
     private final long seed;
     private final Duration effort;
+    private Consumer<String> progress = text -> {};
 
     /**
      * Compiles the student's files.
@@ -42,6 +44,12 @@ public final class Grader {
         folder = exercise.folder().resolve("failures");
         this.seed = seed;
         this.effort = effort;
+    }
+
+    /** See {@link Judge#reportingTo}. */
+    public Grader reportingTo(Consumer<String> listener) {
+        progress = listener;
+        return this;
     }
 
     /**
@@ -79,7 +87,7 @@ public final class Grader {
 
     private Judge judge(ExerciseStage stage, Adapter.Factory factory) {
         Judge judge = new Judge(factory);
-        judge.sizes(3, 4, 5).untilFirstFailure().effort(effort).savingIn(folder);
+        judge.sizes(3, 4, 5).untilFirstFailure().effort(effort).savingIn(folder).reportingTo(progress);
         if (stage == ExerciseStage.ELECTIONS) {
             judge.ignoring(CommonRule.PROGRESS.title());
         } else if (stage == ExerciseStage.REPLICATION) {

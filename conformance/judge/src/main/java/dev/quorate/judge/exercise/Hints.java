@@ -161,6 +161,11 @@ final class Hints {
                     && m.prevLogIndex() + m.entries().size() >= spec.commitIndex();
             return isDue ? spec.commitIndex() : Math.min(theirs.commitIndex(), spec.commitIndex());
         }
+        if (theirs.matchIndex().entrySet().stream()
+                .allMatch(match -> match.getKey().equals(event.node()) || match.getValue() <= 0)) {
+            // It may count the copies in a field of its own.
+            return theirs.commitIndex();
+        }
         // With each command, our Raft commits all that it can.
         int possible = raft.step(spec, new Event.ClientRequest(event.node(), new Command(StudentNode.NO_OP)))
                 .state()

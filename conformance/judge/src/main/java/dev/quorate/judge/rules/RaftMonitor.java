@@ -447,6 +447,11 @@ final class RaftMonitor implements Monitor {
             n.unwritten = Optional.of(claimed);
         } else if (!n.disk.startsWith(owed) && claimed.startsWith(owed)) {
             noteLapse(n, RaftRule.ACK_ON_DISK.broken(NOT_ON_DISK, n.id, owed));
+        } else if (hasDisks && n.stored.term() < leader.term && RaftRules.isOwnTerm(leader, index)) {
+            // After a restart, it would let an earlier leader overwrite this entry.
+            notes.accept(RaftRule.ACK_ON_DISK.broken(
+                    "n%d acknowledges an entry of term %d, but its disk has term %d",
+                    n.id, leader.term, n.stored.term()));
         }
     }
 

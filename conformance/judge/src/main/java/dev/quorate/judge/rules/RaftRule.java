@@ -23,7 +23,7 @@ public enum RaftRule implements Rule {
     KEEPS_ENTRIES(
             Kind.GUARD, "A node keeps the entries that it has acknowledged, unless a later leader lacks them (§5.3)."),
     VOTE_ON_DISK(Kind.DISK, "A vote is on disk before it is sent, and stays there for its term (Figure 2)."),
-    ACK_ON_DISK(Kind.DISK, "An entry is on disk before it is acknowledged (Figure 2).");
+    ACK_ON_DISK(Kind.DISK, "An entry and the current term are on disk before the entry is acknowledged (Figure 2).");
 
     private final Kind kind;
     private final String sentence;

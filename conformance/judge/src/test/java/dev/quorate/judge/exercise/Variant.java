@@ -84,6 +84,10 @@ record Variant(String name, List<Patch> patches) {
                     .and("votesGranted.clear();", "$0 others.clear();")
                     .and("votesGranted.add(m.from());", "others.add(m.from());")
                     .and("isMajority(votesGranted.size())", "isMajority(others.size() + 1)"),
+            of(
+                    "copies are in a field of its own",
+                    "extends Node {",
+                    "$0 java.util.Map<String, Integer> matchIndex = new java.util.HashMap<>();"),
             DECREMENT.and(ONE_ENTRY),
             of(
                             "an old message lowers commitIndex",

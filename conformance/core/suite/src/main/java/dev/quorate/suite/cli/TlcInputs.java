@@ -6,6 +6,7 @@ import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.tlc.TlcOptions;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +82,7 @@ public final class TlcInputs {
         if (!text.matches("[1-9]\\d{0,8}[smh]")) {
             throw new BadInputException(option + " " + text + ": expected a time such as 90s, 10m or 2h");
         }
-        return Duration.parse("PT" + text);
+        // Deadlines count nanoseconds, which overflow after 292 years.
+        return Collections.min(List.of(Duration.parse("PT" + text), Duration.ofDays(36_500)));
     }
 }
