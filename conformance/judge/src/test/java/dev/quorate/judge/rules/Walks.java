@@ -113,7 +113,8 @@ final class Walks<R> {
     List<Rule> idleGuards() {
         Map<Rule, String> drops = new LinkedHashMap<>();
         for (Rule rule : Rule.all()) {
-            if (rule.kind() == Rule.Kind.GUARD) {
+            // In the spec, LogMatching names a theorem, and no guard.
+            if (rule.kind() == Rule.Kind.GUARD && rule != RaftRule.LOG_MATCHING) {
                 comparison.arity(rule.title()).ifPresent(arity -> drops.put(rule, rule.title() + " <- True" + arity));
             }
         }
