@@ -9,12 +9,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -424,14 +424,22 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         boolean isCopiedAgain = isLong && channel.pipeline().get(SslHandler.class) != null;
         long copy = next.bytes() == 0 && isLong ? packet.capacity() / (isCopiedAgain ? 1 : COPY_TO_RESERVED) : 0;
         count(copy);
-        // Until a flush, TLS gathers packets in ever larger buffers.
-        ChannelFuture written = isCopiedAgain ? channel.writeAndFlush(packet) : channel.write(packet);
-        var unused = written.addListener(done -> {
+        port.limitReplies();
+        if (!channel.isActive()) {
+            packet.release();
+            return;
+        }
+        var unused = channel.write(packet).addListener(done -> {
             count(-next.bytes() - copy);
             if (!done.isSuccess() && isOpen()) {
                 fail(done.cause());
             }
         });
+        if (isCopiedAgain) {
+            // An ordinary flush waits for the end of the thread's round. Until then, TLS keeps even the packets of a
+            // closed connection.
+            channel.pipeline().context(FlushConsolidationHandler.class).flush();
+        }
     }
 
     @Override
