@@ -23,6 +23,7 @@ import java.util.function.Function;
  */
 public final class MemberChanges {
     private static final long LOOK_MILLIS = 100;
+    private static final String CATCHING_UP = "waiting until it has caught up, so that it can vote";
     private static final String LEAVING = "removing it from the quorum";
 
     /** After this time, no server believes any more that a silent one takes part. */
@@ -75,10 +76,15 @@ public final class MemberChanges {
 
     /** Lets a learner vote. It does not wait for one that is away, because the caller may have given up when that returns. */
     public void promote(NodeId id) {
-        if (find(id).condition() == Condition.AWAY) {
-            throw new IllegalArgumentException("can only promote a learner member which is in sync with leader");
-        }
-        add(id);
+        checkChangeable();
+        follow(all -> {
+            if (is(all, id, Role.VOTER)) {
+                return Optional.empty();
+            } else if (all.committed() && !(is(all, id, Role.LEARNER) && is(all, id, Condition.CONNECTED))) {
+                throw new IllegalArgumentException("can only promote a learner member which is in sync with leader");
+            }
+            return step(CATCHING_UP, id, MemberStep.VOTE);
+        });
     }
 
     /** Lets a member take part again that runs with an empty data folder, because it has lost its disk. */
@@ -142,7 +148,7 @@ public final class MemberChanges {
             } else if (has == Role.REMOVED) {
                 return step("sending it the log", id, MemberStep.LEARN);
             } else if (role == Role.VOTER && !is(all, id, Role.VOTER)) {
-                return step("waiting until it has caught up, so that it can vote", id, MemberStep.VOTE);
+                return step(CATCHING_UP, id, MemberStep.VOTE);
             }
             return all.committed() ? Optional.empty() : Optional.of(new Step("sending it the log", () -> {}));
         });

@@ -28,6 +28,7 @@ final class WatchStream implements Receiver<WatchRequest> {
     /** The number that etcd sends if there is no watch. */
     private static final long NO_WATCH = -1;
 
+    private static final int SHORT_BYTES = 16 << 10;
     private static final String ALL_KEYS = "\0";
 
     private final WatchHub hub;
@@ -131,7 +132,8 @@ final class WatchStream implements Receiver<WatchRequest> {
         List<Event> selected = watch.select(events);
         int end = 0;
         long bytes = 0;
-        while (end < selected.size() && bytes < KeyService.MAX_BYTES && isReady()) {
+        int enough = call.prefersShortMessages() ? SHORT_BYTES : KeyService.MAX_BYTES;
+        while (end < selected.size() && bytes < enough && isReady()) {
             int next = endOfRevision(selected, end);
             long more = watch.bytes(selected.subList(end, next));
             // A long revision goes alone, because clients limit the length of a message.

@@ -21,6 +21,11 @@ public interface Call {
      */
     boolean isReady();
 
+    /** Whether a stream should put little into each message now, because memory is short. */
+    default boolean prefersShortMessages() {
+        return false;
+    }
+
     /** Is equal for the calls that share a connection. */
     default Object connection() {
         return this;

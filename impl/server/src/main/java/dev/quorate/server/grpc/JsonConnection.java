@@ -413,6 +413,12 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             return Optional.ofNullable(headers.get("grpc-metadata-" + name));
         }
 
+        /** Unlike those of gRPC, these streams never wait for others. So they must leave room. */
+        @Override
+        public boolean prefersShortMessages() {
+            return server.unread.isTight();
+        }
+
         /** On its way to JSON, a message is copied several times. */
         @Override
         public long maxAnswerBytes() {

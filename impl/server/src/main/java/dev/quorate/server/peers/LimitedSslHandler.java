@@ -30,6 +30,9 @@ final class LimitedSslHandler extends SslHandler {
     /** Netty reads a connection 16 times in a row. With one byte in each record, the others would wait for seconds. */
     private static final int MANY_RECORDS_IN_A_READ = 256;
 
+    /** With its header and tag, a record then fits into a pooled buffer of 16 kB. The next size is a quarter larger. */
+    private static final int RECORD_DATA_BYTES = (16 << 10) - 128;
+
     private final KeyLimit keys = new KeyLimit();
     private final int ticketBytes;
     private int handshakeRecords;
@@ -41,6 +44,7 @@ final class LimitedSslHandler extends SslHandler {
     LimitedSslHandler(SSLEngine engine) {
         super(engine);
         setCumulator(NettyChannels::cumulate);
+        setWrapDataSize(RECORD_DATA_BYTES);
         ticketBytes = engine.getUseClientMode() ? MAX_TICKET_BYTES : 0;
     }
 

@@ -52,7 +52,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The pings of a slow reader may be behind thousands of requests. This much memory may be used to reach them. */
     private static final int READ_AHEAD_BYTES = 1 << 20;
 
-    /** The encoded copy of a znode's data is outside the heap, where there is more room. TLS needs that for its own copies. */
+    /** The encoded copy of a znode's data is outside the heap, where there is more room. */
     private static final int COPY_TO_RESERVED = 4;
 
     /** Linux reports progress only when a third of this has left. With its own 4 MB, a slow reader would seem dead. */
@@ -421,8 +421,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         release(next);
         ByteBuf packet = Packets.write(channel.alloc(), next.records());
         boolean isLong = packet.readableBytes() > FEW_BYTES;
-        boolean isCopiedAgain = isLong && channel.pipeline().get(SslHandler.class) != null;
-        long copy = next.bytes() == 0 && isLong ? packet.capacity() / (isCopiedAgain ? 1 : COPY_TO_RESERVED) : 0;
+
+        long copy = next.bytes() == 0 && isLong ? packet.capacity() / COPY_TO_RESERVED : 0;
         count(copy);
         port.limitReplies();
         if (!channel.isActive()) {
@@ -435,7 +435,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 fail(done.cause());
             }
         });
-        if (isCopiedAgain) {
+        if (isLong && channel.pipeline().get(SslHandler.class) != null) {
             // An ordinary flush waits for the end of the thread's round. Until then, TLS keeps even the packets of a
             // closed connection.
             channel.pipeline().context(FlushConsolidationHandler.class).flush();
