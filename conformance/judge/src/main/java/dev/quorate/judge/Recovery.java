@@ -231,10 +231,13 @@ final class Recovery {
 
     /** As long as a leader gets on with repairing a log, no time passes. */
     private void deliver() {
+        // Two nodes may hand the leadership back and forth for ever.
+        int lastLeader = referee.leaders() + 1;
         deliver(
                 run,
                 this::arrives,
                 letter -> letter.summary instanceof RaftFacts.AppendEntries m
+                        && referee.leaders() <= lastLeader
                         && probes.add(new Probe(letter.receiver, m.term(), m.prevLogIndex())));
     }
 
