@@ -99,6 +99,8 @@ final class Episodes {
             return leader;
         } else if (driver.hasOneClock && !reigns.isEmpty() && driver.chance(0.15)) {
             return challenge(leader);
+        } else if (driver.hasOneClock && !reigns.isEmpty() && nodes > 3 && driver.chance(0.3)) {
+            return split(leader);
         } else if (driver.hasOneClock && driver.chance(0.6)) {
             // A lease ends within a few ticks, so only a successor that commits at once can show a wrong one.
             int successor = elect(gather(NodeSet.all(nodes) & ~NodeSet.of(leader)), true);
@@ -283,6 +285,21 @@ final class Episodes {
             driver.tick(candidate);
         }
         regroup(others);
+        exchange(ALL_MESSAGES, () -> false);
+        return run.referee().leader();
+    }
+
+    /** A quorum elects a successor, while the leader goes on talking to all other nodes. They must not renew its lease. */
+    private int split(int leader) {
+        gather(NodeSet.of(run.referee().monitor().config().members()) & ~NodeSet.of(leader));
+        int quorum = group & ~NodeSet.of(leader);
+        for (int ticks = 0; ticks < JudgedRun.MAX_TICKS && run.referee().leader() == leader; ticks++) {
+            driver.tick(leader);
+            group = NodeSet.all(nodes) & ~quorum;
+            exchange(ALL_MESSAGES, () -> false);
+            group = quorum;
+            exchange(ALL_MESSAGES, () -> false);
+        }
         exchange(ALL_MESSAGES, () -> false);
         return run.referee().leader();
     }

@@ -134,6 +134,7 @@ final class Recovery {
         }
         // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
         boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
+        int leaders = referee.leaders();
         for (; round < deadline && missing().isPresent(); round++) {
             if (round >= rounds / 2) {
                 stopRemovedNodes();
@@ -144,6 +145,9 @@ final class Recovery {
             if (run.inTransit().stream().filter(this::arrives).count() > STORM) {
                 return Optional.of(
                         rule.broken("%s, messages multiply until more than %d are in transit", condition(), STORM));
+            }
+            if (referee.leaders() - leaders > 2 * TICKS + round) {
+                return Optional.of(rule.broken("%s, leaders follow each other faster than ticks", condition()));
             }
             if (round == 0 || round == deadline - LAST_TICKS) {
                 firstOfLastLetters = run.letters().size();

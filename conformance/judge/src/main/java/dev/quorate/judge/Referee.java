@@ -54,7 +54,7 @@ final class Referee {
     /**
      * A read, with the step in which it began and the index that it must see.
      *
-     * @param obsolete how many of the run's configurations were replaced by a committed one by then
+     * @param obsolete how many of the committed configurations were replaced by then
      */
     private record Read(int step, long visible, int obsolete) {}
 
@@ -95,6 +95,9 @@ final class Referee {
     private int leaseAnswers;
     private int restores;
 
+    /** The configurations that were committed, in order. */
+    private final List<Config> committedConfigs = new ArrayList<>();
+
     private Event cause;
     private int events;
 
@@ -102,6 +105,7 @@ final class Referee {
         this.traits = traits;
         nodes = setup.nodes();
         Config initial = Config.of(setup.voters());
+        committedConfigs.add(initial);
         trusting = Monitor.trusting(initial);
         monitor = traits.has(Design.OTHER_QUORUMS) ? trusting : Monitor.of(initial, traits, this::note);
     }
@@ -161,7 +165,7 @@ final class Referee {
     }
 
     private void beginRead(int number, int step) {
-        int obsolete = isOutsideTheRules() ? 0 : monitor.configs().lastIndexOf(monitor.config());
+        int obsolete = committedConfigs.size() - 1;
         reads.putIfAbsent(number, new Read(step, harms.visible(traits.has(Traits.Feature.REPLIES)), obsolete));
     }
 
@@ -285,6 +289,9 @@ final class Referee {
 
     private void checkRules(int node, Fact fact, int[] clock) {
         tell(monitor, node, fact, isStarting);
+        if (!monitor.config().equals(committedConfigs.get(committedConfigs.size() - 1))) {
+            committedConfigs.add(monitor.config());
+        }
         if (fact instanceof Fact.Applied command) {
             checkCommitted(node, command);
         } else if (fact instanceof Fact.Succeeded success) {
@@ -327,7 +334,7 @@ final class Referee {
         int began = read(answer).step();
         IntPredicate isSilent = other -> other >= clock.length || clock[other] < began;
         if (began > 0
-                && monitor.configs().stream()
+                && committedConfigs.stream()
                         .skip(read(answer).obsolete())
                         .allMatch(config -> config.isQuorum(isSilent))) {
             List<Integer> silent =
