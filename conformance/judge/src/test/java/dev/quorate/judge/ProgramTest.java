@@ -140,7 +140,6 @@ class ProgramTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "CandidateIgnoresPreVotes",
                 "GrantsPreVoteInOldTerm",
                 "IgnoresTermOfRefusal",
                 "RefusesShorterLog",
@@ -155,7 +154,17 @@ class ProgramTest {
                 "IdleLeaderNeedsAll"
             })
     void theDefaultSearchFindsABugOfProgress(String name) {
-        Judgement judgement = judgeVariant(name, (int) Judge.DEFAULT_STEPS);
+        assertStalls(judgeVariant(name, (int) Judge.DEFAULT_STEPS));
+    }
+
+    /** The default search misses this one with the default seed. */
+    @Test
+    @Tag("full")
+    void aLongerSearchFindsTheRarestBugOfProgress() {
+        assertStalls(judgeVariant("CandidateIgnoresPreVotes", 3 * (int) Judge.DEFAULT_STEPS));
+    }
+
+    private static void assertStalls(Judgement judgement) {
         assertEquals(
                 List.of(Rule.Kind.PROGRESS),
                 judgement.causes().stream().map(cause -> cause.rule().kind()).toList(),

@@ -161,8 +161,11 @@ final class Hints {
                     && m.prevLogIndex() + m.entries().size() >= spec.commitIndex();
             return isDue ? spec.commitIndex() : Math.min(theirs.commitIndex(), spec.commitIndex());
         }
-        if (theirs.matchIndex().entrySet().stream()
-                .allMatch(match -> match.getKey().equals(event.node()) || match.getValue() <= 0)) {
+        boolean commitsAtOnce = event instanceof Event.ClientRequest
+                && theirs.commitIndex() >= spec.log().size();
+        if (!commitsAtOnce
+                && theirs.matchIndex().entrySet().stream()
+                        .allMatch(match -> match.getKey().equals(event.node()) || match.getValue() <= 0)) {
             // It may count the copies in a field of its own.
             return theirs.commitIndex();
         }
@@ -229,9 +232,11 @@ final class Hints {
         return fields;
     }
 
-    /** The differences that most likely explain a failure. */
+    /** The differences that most likely explain a failure. A shrunk run ends with it, so the latest come first. */
     List<String> best() {
-        return found.values().stream()
+        List<Hint> all = new ArrayList<>(found.values());
+        Collections.reverse(all);
+        return all.stream()
                 .sorted(Comparator.comparing(hint -> !hint.isDoubt()))
                 .limit(2)
                 .map(Hint::text)
