@@ -55,6 +55,9 @@ final class Recovery {
 
     private final Set<Probe> probes = new HashSet<>();
 
+    /** Enough to go back through each log, and forward again. Without a limit, endless new terms or entries would stop the time. */
+    private final int maxProbes;
+
     private int round;
     private int running;
     private int firstOfLastLetters;
@@ -76,6 +79,7 @@ final class Recovery {
         referee = run.referee();
         old = run.lastNumber();
         running = nodesUp();
+        maxProbes = run.setup().nodes() * (rounds + 2 * longestLog());
     }
 
     private int nodesUp() {
@@ -235,13 +239,12 @@ final class Recovery {
 
     /** As long as a leader gets on with repairing a log, no time passes. */
     private void deliver() {
-        // Two nodes may hand the leadership back and forth for ever.
-        int lastLeader = referee.leaders() + 1;
+
         deliver(
                 run,
                 this::arrives,
                 letter -> letter.summary instanceof RaftFacts.AppendEntries m
-                        && referee.leaders() <= lastLeader
+                        && probes.size() < maxProbes
                         && probes.add(new Probe(letter.receiver, m.term(), m.prevLogIndex())));
     }
 
