@@ -59,7 +59,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final int SOCKET_BYTES = 128 << 10;
 
     /** Nothing counts short replies once they are encoded, so few may wait for the socket. */
-    private static final WriteBufferWaterMark ENCODED = new WriteBufferWaterMark(32 << 10, 64 << 10);
+    private static final WriteBufferWaterMark ENCODED = new WriteBufferWaterMark(16 << 10, 32 << 10);
 
     /** All of one read becomes packets, and short ones take four times their length. */
     private static final int READ_BYTES = 16 << 10;

@@ -22,6 +22,9 @@ final class Packets {
     /** The fields of a client's first packet before the bytes of its password. */
     private static final int BYTES_BEFORE_PASSWORD = 28;
 
+    private static final int FIRST_BYTES = 256;
+    private static final int SHORT_BYTES = 64 << 10;
+
     private Packets() {}
 
     /**
@@ -86,7 +89,7 @@ final class Packets {
 
     /** A packet with these records, beginning with its length. */
     static ByteBuf write(ByteBufAllocator allocator, List<? extends Record> records) {
-        ByteBuf packet = allocator.buffer();
+        ByteBuf packet = allocator.buffer(FIRST_BYTES);
         packet.writeInt(0);
         BinaryOutputArchive archive = BinaryOutputArchive.getArchive(new ByteBufOutputStream(packet) {
             /** Netty would copy the whole packet for each further 4 MB. */
@@ -106,6 +109,20 @@ final class Packets {
             packet.release();
             throw new UncheckedIOException(e);
         }
-        return packet.setInt(0, packet.readableBytes() - LENGTH_BYTES);
+        packet.setInt(0, packet.readableBytes() - LENGTH_BYTES);
+        return trimmed(packet);
+    }
+
+    /** A connection limits its short packets by their length, so these must not take twice as much memory. */
+    private static ByteBuf trimmed(ByteBuf packet) {
+        int length = packet.readableBytes();
+        if (length >= SHORT_BYTES || packet.capacity() <= Math.max(FIRST_BYTES, length + length / 4)) {
+            return packet;
+        }
+        try {
+            return packet.alloc().buffer(length).writeBytes(packet);
+        } finally {
+            packet.release();
+        }
     }
 }
