@@ -99,7 +99,7 @@ final class Episodes {
             return leader;
         } else if (driver.hasOneClock && !reigns.isEmpty() && driver.chance(0.15)) {
             return challenge(leader);
-        } else if (driver.hasOneClock && !reigns.isEmpty() && nodes > 3 && driver.chance(0.3)) {
+        } else if (driver.hasOneClock && !reigns.isEmpty() && driver.chance(0.3)) {
             return split(leader);
         } else if (driver.hasOneClock && driver.chance(0.6)) {
             // A lease ends within a few ticks, so only a successor that commits at once can show a wrong one.
@@ -293,8 +293,19 @@ final class Episodes {
     private int split(int leader) {
         gather(NodeSet.of(run.referee().monitor().config().members()) & ~NodeSet.of(leader));
         int quorum = group & ~NodeSet.of(leader);
+        // The answers to its last heartbeat are slow. A lease counts from the sending.
+        driver.tick(leader);
+        among(NodeSet.all(nodes)).stream()
+                .filter(letter -> letter.sender == leader)
+                .forEach(driver::deliver);
+        int late = 1 + driver.below(6);
         for (int ticks = 0; ticks < JudgedRun.MAX_TICKS && run.referee().leader() == leader; ticks++) {
             driver.tick(leader);
+            if (ticks == late) {
+                among(NodeSet.all(nodes)).stream()
+                        .filter(letter -> letter.receiver == leader)
+                        .forEach(driver::deliver);
+            }
             group = NodeSet.all(nodes) & ~quorum;
             exchange(ALL_MESSAGES, () -> false);
             group = quorum;
