@@ -124,7 +124,7 @@ final class Recovery {
         // A removed node may stop when it has applied that, while others still follow an older configuration.
         Monitor monitor = run.referee().monitor();
         int staying = nodes != 0 && run.traits().has(Design.APPLIED_CONFIGURATIONS)
-                ? members(monitor)
+                ? NodeSet.of(monitor.config().members())
                 : NodeSet.all(run.setup().nodes());
         return run.referee().configsWithout(nodes).stream()
                 .allMatch(config -> config.isQuorum(node -> NodeSet.has(staying & ~nodes, node)));
