@@ -50,6 +50,9 @@ public final class TracePage {
             "drawings.js",
             "layout.js",
             "cards.js",
+            "clients.js",
+            "grid.js",
+            "quorums.js",
             "walls.js",
             "messages.js",
             "stage.js",
@@ -247,8 +250,13 @@ public final class TracePage {
         }
     }
 
-    private static String resource(String name) {
+    /** The text of one of the page's scripts or style sheets, such as {@code grid.js}. */
+    public static String resource(String name) {
         try (InputStream in = TracePage.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new BadInputException(
+                        "this build lacks " + name + "; use the launcher ./quorate, which builds it");
+            }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the resource " + name, e);

@@ -54,6 +54,9 @@ final class ScenarioPlayer<S, E, M> {
             "heal [NODE NODE]",
             "crash NODE",
             "give-up NODE",
+            "local-read NODE",
+            "poster",
+            "story-begins",
             "expect NODE FIELD VALUE...");
 
     private final ScenarioFile file;
@@ -165,6 +168,11 @@ final class ScenarioPlayer<S, E, M> {
 
     private void execute(List<String> words) {
         List<String> rest = words.subList(1, words.size());
+        if (words.get(0).matches("\\p{Lu}\\p{L}*:") && !rest.isEmpty()) {
+            story.name(line.number(), words.get(0).replace(":", ""));
+            execute(rest);
+            return;
+        }
         switch (words.get(0)) {
             case "deliver" -> letters(rest).forEach(this::deliver);
             case "drop" -> lose(rest);
@@ -178,13 +186,33 @@ final class ScenarioPlayer<S, E, M> {
             }
             case "give-up" -> {
                 checkArguments(rest, 1, "give-up NODE");
-                Value server = Value.model(node(rest.get(0)).name());
-                story.add(line.number(), Value.record(Map.of("type", Value.of("GiveUp"), "server", server)));
+                atClient("GiveUp", node(rest.get(0)));
+            }
+            case "local-read" -> readLocally(rest);
+            case "poster", "story-begins" -> {
+                checkArguments(rest, 0, "nothing after " + words.get(0));
+                story.mark(words.get(0));
             }
             case ScenarioConstants.KEYWORD -> throw new BadInputException("constants come directly after the nodes");
             case "expect" -> expect(rest);
             default -> act(words);
         }
+    }
+
+    /** Adds a step of a node's client, in which the protocol takes no part. */
+    private void atClient(String type, NodeId node) {
+        story.add(line.number(), Value.record(Map.of("type", Value.of(type), "server", Value.model(node.name()))));
+    }
+
+    private void readLocally(List<String> words) {
+        checkArguments(words, 1, "local-read NODE");
+        NodeId node = node(words.get(0));
+        if (!(cluster.now().world().simulation().service() instanceof ClientService.Log)
+                || cluster.now().crashed().contains(node)) {
+            throw new BadInputException("local-read needs a node that runs, and has a log");
+        }
+        atClient("LocalRead", node);
+        hasRemarks = true;
     }
 
     private static void checkArguments(List<String> words, int wanted, String usage) {

@@ -1,5 +1,6 @@
 package dev.quorate.harness.scenario;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
 import dev.quorate.harness.trace.Clients;
@@ -42,6 +43,11 @@ final class Storyline {
     }
 
     private final List<Moment> moments = new ArrayList<>(List.of(new Moment(0, 0, Optional.empty())));
+
+    /** The names of the clients that some lines have, by the numbers of these lines. */
+    private final Map<Integer, String> clients = new HashMap<>();
+
+    private final Map<String, Integer> marks = new HashMap<>();
     private final String introduction;
     private final IntSupplier states;
 
@@ -65,6 +71,18 @@ final class Storyline {
     /** Begins a paragraph. */
     void narrate(String paragraph) {
         last().narration.add(Value.of(paragraph));
+    }
+
+    /** Names the client that sends the requests of a line. */
+    void name(int line, String client) {
+        clients.put(line, client);
+    }
+
+    /** Marks the current state for the page, with a word such as {@code poster}. */
+    void mark(String word) {
+        if (marks.putIfAbsent(word, moments.size() - 1) != null) {
+            throw new BadInputException("a scenario has only one line \"" + word + '"');
+        }
     }
 
     /** Adds a step that leaves the cluster as it is. */
@@ -100,6 +118,10 @@ final class Storyline {
         Map<String, Value> fields = new HashMap<>(Map.of("line", Value.of(moment.line)));
         if (i == 0) {
             fields.put("introduction", Value.of(introduction));
+        }
+        marks.keySet().stream().filter(word -> marks.get(word) == i).forEach(word -> fields.put(word, Value.of(true)));
+        if (clients.containsKey(moment.line)) {
+            fields.put("client", Value.of(clients.get(moment.line)));
         }
         if (!moment.narration.isEmpty()) {
             fields.put("narration", Value.sequence(moment.narration));

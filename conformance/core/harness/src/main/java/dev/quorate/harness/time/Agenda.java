@@ -33,6 +33,11 @@ public final class Agenda {
         now += micros;
     }
 
+    /** The time of the next action, in microseconds; {@link Long#MAX_VALUE} if nothing is scheduled. */
+    public long nextTime() {
+        return items.isEmpty() ? Long.MAX_VALUE : items.element().time;
+    }
+
     /** Runs the next action. Returns false if there is none. */
     public boolean next() {
         Item item = items.poll();

@@ -39,6 +39,9 @@ public final class Clock<S, E, M> {
     private final List<Map<NodeId, Integer>> elections = new ArrayList<>();
     private Cluster<S, E, M, ?> cluster;
 
+    /** Whether {@link #next} has made the coming choice, and has let its time pass. */
+    private boolean isRunning;
+
     /** The timers of a cluster that starts. */
     public Clock(Cluster<S, E, M, ?> initial) {
         cluster = initial;
@@ -69,7 +72,7 @@ public final class Clock<S, E, M> {
 
     /**
      * For each state so far, how far the election timers have run, in percent. Nodes whose timer does not run are left
-     * out. The state before a timeout has the values of its last moment, so that node has 100.
+     * out.
      */
     public List<Map<NodeId, Integer>> elections() {
         return List.copyOf(elections);
@@ -86,6 +89,10 @@ public final class Clock<S, E, M> {
         if (cause instanceof AtNode<E, M> step) {
             if (isTimeout(step.event())) {
                 awaitTimeout(step.node());
+            } else if (!isRunning
+                    && step.message().isEmpty()
+                    && cluster.transit().letters().isEmpty()) {
+                awaitHeartbeat(step);
             }
             oracle.saw(step);
             stepped(step, next.state(step.node()));
@@ -93,6 +100,7 @@ public final class Clock<S, E, M> {
             timers.get(crash.node()).stopAll();
             due.removeIf(event -> event.node().equals(crash.node()));
         }
+        isRunning = false;
         cluster = next;
         elections.add(progress());
     }
@@ -113,9 +121,16 @@ public final class Clock<S, E, M> {
     /** A timer may run for any time within its bounds. If a timeout is chosen, it has run for the shortest. */
     private void awaitTimeout(NodeId node) {
         electionTimer(node).ifPresent(timer -> agenda.skip(timers.get(node).untilEarliestEnd(timer)));
-        Map<NodeId, Integer> before = progress();
-        before.put(node, 100);
-        elections.set(elections.size() - 1, before);
+    }
+
+    /** Likewise for the events of other timers. Otherwise, a heartbeat would restart election timers that have hardly run. */
+    private void awaitHeartbeat(AtNode<E, M> step) {
+        NodeId node = step.node();
+        running(node).stream()
+                .filter(timer -> probe.due(node, timer, cluster.state(node)).contains(step.event()))
+                .mapToLong(timers.get(node)::untilEarliestEnd)
+                .min()
+                .ifPresent(agenda::skip);
     }
 
     private Map<NodeId, Integer> progress() {
@@ -168,6 +183,7 @@ public final class Clock<S, E, M> {
      * @param patience the longest time to wait, in microseconds
      */
     public Optional<Choice<E, M>> next(long patience) {
+        isRunning = true;
         Optional<Choice<E, M>> pending =
                 cluster.forced().or(() -> due.isEmpty() ? cluster.nextArrival() : Optional.empty());
         long end = now() + patience;

@@ -82,6 +82,16 @@ public final class NodeTimers implements Timers {
         return deadlines[timer] != NEVER;
     }
 
+    /** When a running timer was started, in microseconds. */
+    public long startOf(int timer) {
+        return starts[timer];
+    }
+
+    /** When a running timer expires, in microseconds. */
+    public long endOf(int timer) {
+        return deadlines[timer];
+    }
+
     /** How far a running timer has run. It stays at 99 if it is overdue, as on a node that is slow. */
     int percent(int timer) {
         return (int) Math.min(99, 100 * (agenda.now() - starts[timer]) / Math.max(1, deadlines[timer] - starts[timer]));

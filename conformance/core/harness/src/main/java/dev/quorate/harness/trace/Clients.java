@@ -123,6 +123,8 @@ public final class Clients<S, E> {
         } else if (type.equals("ClientTimeout")) {
             Optional<Command> command = Optional.of(new Command(Words.text(event.get("command"))));
             end(request -> request.command.equals(command), Status.UNANSWERED, Optional.empty());
+        } else if (type.equals("LocalRead")) {
+            changed.add(new Request(i, node, Optional.empty(), Status.ANSWERED, lastApplied(trace.state(i, node))));
         } else if (type.equals("Refuse")) {
             begin(i, event.get("event"));
             end(request -> request.asked == i, Status.REFUSED, Optional.empty());
@@ -176,17 +178,21 @@ public final class Clients<S, E> {
     private void answerReads(int i, Value node, LinearizableReads<S, E> reads) {
         S after = trace.state(i, node);
         reads.begun(trace.state(i - 1, node), after).ifPresent(ticket -> tickets.put(i, ticket));
-        List<Command> applied = trace.service().applied(after);
-        Optional<Command> last = applied.isEmpty() ? Optional.empty() : Optional.of(applied.get(applied.size() - 1));
+
         for (Request request : List.copyOf(waiting)) {
             if (request.node.equals(node) && tickets.containsKey(request.asked)) {
                 switch (reads.fate(after, tickets.get(request.asked))) {
-                    case DONE -> end(request::equals, Status.ANSWERED, last);
+                    case DONE -> end(request::equals, Status.ANSWERED, lastApplied(after));
                     case LOST -> end(request::equals, Status.REFUSED, Optional.empty());
                     case WAITING -> {}
                 }
             }
         }
+    }
+
+    private Optional<Command> lastApplied(S state) {
+        List<Command> applied = trace.service().applied(state);
+        return applied.isEmpty() ? Optional.empty() : Optional.of(applied.get(applied.size() - 1));
     }
 
     private void end(Predicate<Request> which, Status status, Optional<Command> answer) {

@@ -95,7 +95,8 @@ public final class Scenes<S, E, M, G> {
         if (now.cause().orElse(null) instanceof Choice.AtNode<E, M> step) {
             NetworkEffect<NodeId, M> traffic = before.reaction(step).traffic();
             traffic.received().ifPresent(lost::remove);
-            lost.addAll(traffic.sent());
+            // A message on its way no longer says which connection it has opened.
+            traffic.sent().forEach(sent -> lost.add(new AddressedMessage<>(sent.from(), sent.to(), sent.message())));
         }
         onTheirWay(now).forEach(lost::remove);
         return lost;

@@ -4,6 +4,7 @@
 //   active  whether it is on the way to that role
 //   facts   pairs of a name and a value
 //   log     the entries of its log: {text, term, committed}, if it has one. A gap has no text
+//   and perhaps its `term`, its `matchIndex`, the number of `compacted` entries, and an `indexName` such as "slot"
 // To draw another protocol, add its spec's name to the table at the end. Every function gets the node's state and name, and
 // the constants of the model.
 
@@ -16,12 +17,13 @@ const unless = (absent, name, value) => absent ? [] : [[name, text(value)]];
 
 /** The term of an entry, or what the protocol has instead: its `number`, and a `long` and a `short` way to write it. */
 const termOf = (name, number) => Number.isInteger(number) && number > 0
-    ? {number, long: `${name} ${number}`, short: name[0] + number} : undefined;
+    ? {number, long: `${name} ${number}`, short: (name === "ballot" ? "#" : name[0]) + number} : undefined;
 
 function logOf(entries, before, committed, term) {
     return entries.map((entry, i) => ({
         term: term(entry),
-        text: entry.command === "None" ? "" : brief(entry.command ?? entry.type ?? entry).replace(/^NoOp$/, "no-op"),
+        text: entry.command === "None" ? "" : entry.configuration ? `${elements(entry.configuration.voters).length} voters`.replace(/^1 voters/, "1 voter")
+            : brief(entry.command ?? entry.type ?? entry).replace(/^NoOp$/, "no-op"),
         committed: before + i < committed,
     }));
 }
@@ -41,6 +43,8 @@ function drawRaft(s) {
         facts: [["term", text(s.currentTerm)], ["commit", text(s.commitIndex)],
             /Candidate/.test(s.role) ? ["votes", text(elements(s.votesGranted).length)] : ["vote", brief(s.votedFor)],
             ...roundsOf(s.leading)],
+        term: s.currentTerm,
+        matchIndex: s.matchIndex ?? s.leading?.matchIndex,
         compacted,
         log: logOf(entries, compacted, s.commitIndex, entry => termOf("term", entry.term)),
     };
@@ -98,6 +102,8 @@ function drawMultiPaxos(s, name, {Node}) {
         leads: s.role === "Leader",
         active: s.role !== "Leader" && s.role !== "Follower",
         facts: [["ballot", text(s.ballot)], ["commit", text(known)], ...roundsOf(s.reading)],
+        term: s.ballot,
+        indexName: "slot",
         compacted,
         log: logOf(s.accepted ? slotsOf(s) : s.log, compacted, known, entry => termOf("ballot", entry.ballot))
             .map((entry, i) => ({...entry, committed: entry.committed || chosen.includes(i + 1)})),
@@ -116,7 +122,7 @@ function drawZab(s, name) {
             ["", s.phase === "Synchronization" ? "sync" : s.phase.toLowerCase()], ...unless(leads || isNone(s.leader), "with", s.leader),
             ...roundsOf(s)],
         compacted,
-        logName: "history",
+        term: s.acceptedEpoch,
         log: logOf(transactions, compacted, s.lastCommitted, ({zxid: {epoch, counter}}) =>
             ({number: epoch, long: `zxid ${epoch}:${counter}`, short: `${epoch}:${counter}`})),
     };
@@ -187,6 +193,7 @@ function drawDnsCache(s, name, constants) {
 const drawJudged = s => ({
     role: s.leads ? "Leader" : "",
     leads: s.leads,
+    term: s.term,
     facts: [["term", text(s.term)], ...unless(isNone(s.votedFor), "vote", s.votedFor),
         ...unless(isEmpty(s.applied), "applied", (s.applied.length > 3 ? ["…", ...s.applied.slice(-2)] : s.applied).join(" ")),
         ...unless(isNone(s.answered), "told", s.answered)],

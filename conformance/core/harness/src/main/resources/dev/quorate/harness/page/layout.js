@@ -2,8 +2,8 @@
 // can run along their borders without touching a node. The layout is the same in all steps of a trace.
 
 const NARROW = 560;
-const CARD = {header: 30, line: 17, log: 50, padding: 11};
-const CLIENT = {height: 36, gap: 4, distance: 12, least: 84, most: 132};
+const CARD = {header: 30, line: 17, padding: 11};
+const CLIENT = {height: 36, gap: 4, distance: 12, least: 84, most: 140};
 const MARGIN = 6;
 
 /** A box is {x, y, w, h}, where x and y are its centre. */
@@ -16,16 +16,19 @@ class Layout {
     /** The box of each node's card, with its `name`, its `cell`, and the `side` on which its clients stand. */
     places = [];
 
-    constructor(trace, width) {
+    #wires = new Map();
+
+    /** @param drawings some drawings of the nodes, for which the cards need room */
+    constructor(trace, width, drawings) {
         this.width = width;
         this.isNarrow = width < NARROW;
         const isRing = trace.roles.length === 1;
         const seatings = !isRing ? [trace.roles.flatMap(role => split(role, Math.floor(width / 112)))]
             : [trace.nodes, ...trace.partitions.map(groups => groups.flat())].map(order => ring(order, this.isNarrow));
         const most = Math.max(...seatings[0].map(row => row.length));
-        const gutter = isRing ? Math.max(64, width / 5) : 10;
+        const gutter = isRing ? Math.max(64, width / (this.isNarrow ? 5 : 3.4)) : 10;
         const w = Math.min(isRing ? 204 : 170, (width - 2 * MARGIN - (most - 1) * gutter) / most);
-        this.card = cardSize(trace, w);
+        this.card = cardSize(drawings, w);
         const clientWidth = clamp(Math.max(0, ...trace.requests.map(widthOfClient)), CLIENT.least, CLIENT.most);
         const arrange = rows => this.#arrange(rows, trace, isRing, clientWidth);
         // Neighbours in the ring can share a wall.
@@ -38,7 +41,7 @@ class Layout {
 
     #arrange(rows, trace, isRing, clientWidth) {
         const {width, card: {w, h}} = this;
-        const gap = rows.length > 2 && isRing ? (this.isNarrow ? 46 : 58) : rows.length > 2 ? 70 : 96;
+        const gap = rows.length > 2 && isRing ? (this.isNarrow ? 46 : 58) : rows.length > 2 ? 84 : isRing ? 96 : 132;
         this.places = [];
         let top = 0;
         rows.forEach((row, r) => {
@@ -46,12 +49,14 @@ class Layout {
             const xs = this.#across(row.length, isRing, rows.length > 2 && isLast, clientWidth);
             const places = row.map((name, k) => {
                 const room = k === row.length - 1 ? width - xs[k] - w / 2 : k === 0 ? xs[k] - w / 2 : 0;
-                const isBeside = room >= CLIENT.least + CLIENT.distance + 2;
-                const side = !trace.requests.some(({node, isCopy}) => !isCopy && same(node, name)) ? undefined
+                const crowd = crowdAt(trace, name);
+                const isBeside = room >= clientWidth + CLIENT.distance + 2 && crowd <= 2;
+                const side = crowd === 0 ? undefined
                     : isBeside ? (k === row.length - 1 ? "right" : "left") : r === 0 && !isLast ? "above" : "below";
-                return {name, x: xs[k], w, h, side, clientWidth: Math.min(clientWidth, isBeside ? room - CLIENT.distance - 2 : w)};
+                return {name, x: xs[k], w, h, side, crowd, clientWidth: isBeside ? clientWidth : Math.min(clientWidth, w + 8)};
             });
-            const extra = side => places.some(place => place.side === side) ? CLIENT.height + CLIENT.distance : 0;
+            const extra = side => Math.max(0, ...places.filter(place => place.side === side)
+                .map(({crowd}) => crowd * (CLIENT.height + CLIENT.gap) + CLIENT.distance - CLIENT.gap));
             const y = top + (r === 0 ? MARGIN + 4 : gap / 2) + extra("above") + h / 2;
             const bottom = y + h / 2 + extra("below") + (isLast ? MARGIN + 4 : gap / 2);
             places.forEach((place, k) => this.places.push({...place, y, cell: {
@@ -105,6 +110,14 @@ class Layout {
      * @return undefined if there is nothing to draw, as between a node and itself
      */
     wire(from, to, aside = 8) {
+        const key = canonical([from, to, aside]);
+        if (!this.#wires.has(key)) {
+            this.#wires.set(key, this.#route(from, to, aside));
+        }
+        return this.#wires.get(key);
+    }
+
+    #route(from, to, aside) {
         const ends = [from, to].map(name => this.placeOf(name));
         if (!ends[0] || !ends[1] || ends[0] === ends[1]) {
             return undefined;

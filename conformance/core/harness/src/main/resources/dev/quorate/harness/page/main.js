@@ -1,7 +1,7 @@
 // Connects the player with the page.
 
 const isCalm = matchMedia("(prefers-reduced-motion: reduce)");
-const stage = new Stage(byId("stage"), byId("signs"));
+const stage = new Stage(byId("stage"), byId("signs"), byId("quorum"));
 const otherStage = new Stage(byId("other-stage"));
 const lanes = new Lanes(byId("lanes"));
 const valuesPanel = new ValuesPanel(byId("values-table"));
@@ -76,15 +76,18 @@ function showVerdict(trace) {
 player.addEventListener("step", ({detail}) => {
     const {trace, step} = player;
     byId("position").textContent = `Step ${step} of ${trace.last}`;
-    byId("sentence").textContent = sentence(trace, step);
     byId("slider").value = step;
     byId("slider").setAttribute("aria-valuetext", `${step}: ${sentence(trace, step)}`);
     // Browsers refuse to change the address very often.
     clearTimeout(naming);
     // After a reload, the moves of a puzzle's solution would count as the reader's own.
     const moves = byId("puzzle-solution")?.hasChildNodes() ? "" : whatIf.inLink;
-    naming = setTimeout(() => history.replaceState(null, "", `#step=${step}${moves}`), 150);
-    draw(step === detail.from + 1);
+    naming = setTimeout(() => narrator.isPreview || history.replaceState(null, "", `#step=${step}${moves}`), 150);
+    if (!isRestoring) {
+        withStorage(storage => storage.setItem(location.pathname, moves && `#step=${trace.last}${moves}`));
+    }
+    document.body.classList.toggle("branched", whatIf.inLink !== "");
+    draw(step > detail.from && player.first <= detail.from + 1);
 });
 
 /** A paragraph may go on after a violation, which then stays in view. */
@@ -101,9 +104,10 @@ function draw(moves = false) {
     if (!trace) {
         return;
     }
+    byId("sentence").textContent = narrator.isPreview ? "A preview. Press Start to see how it comes to this." : sentenceOfBeat(trace, player.first, step);
     showProblems(trace, narrator.since, step);
     const animated = moves && !isCalm.matches;
-    stage.draw(trace, step, narrator.since, animated);
+    stage.draw(trace, step, narrator.since, animated, player.first);
     if (other) {
         const shown = Math.min(step, other.last);
         otherStage.draw(other, shown, Math.max(0, shown - 1), animated && step <= other.last);
@@ -181,11 +185,15 @@ function choices(id, options, value = "") {
 
 let playing = 0;
 
-/** @param pace the time for a step, in milliseconds */
-function play(on = !playing, pace = 1100) {
+/** @param pace the time for a beat, in milliseconds. Without it, the steps are played one by one */
+function play(on = !playing, pace = 0) {
+    if (on && narrator.isPreview) {
+        player.goTo(0);
+    }
     narrator.stop();
     clearInterval(playing);
-    playing = on ? setInterval(() => next(1) === player.step ? play(false) : player.goTo(next(1)), pace) : 0;
+    const advance = first => first === player.step ? play(false) : player.goTo(pace ? player.trace.endOfBeat(first) : first, first);
+    playing = on ? setInterval(() => advance(next(1)), pace || 1100) : 0;
     const [sign, name] = byId("play").children;
     sign.textContent = playing ? "❚❚" : "▶";
     name.textContent = playing ? "Pause" : "Play";
@@ -225,6 +233,10 @@ addEventListener("hashchange", async () => {
 
 const isEmbedded = new URLSearchParams(location.search).has("embed");
 document.body.classList.toggle("embed", isEmbedded);
+if (isEmbedded && !puzzle) {
+    // On a phone, the picture would come between the narration and its buttons.
+    byId("narration").after(document.querySelector("nav"));
+}
 document.body.classList.remove("loading");
 byId("more").addEventListener("click", () => {
     byId("more").setAttribute("aria-expanded", document.body.classList.toggle("more"));
@@ -292,7 +304,21 @@ document.addEventListener("drop", event => {
     }
 });
 
-const linked = location.hash;
+/** A chapter gives its players their first addresses again when it is reloaded. So these keep the reader's moves here, too. */
+function withStorage(action) {
+    try {
+        return isEmbedded && action(sessionStorage);
+    } catch {
+        // The reader's browser allows no storage.
+        return undefined;
+    }
+}
+
+const linked = location.hash || withStorage(storage => storage.getItem(location.pathname)) || "";
+let isRestoring = /&(if|nodes)=/.test(linked);
+if (linked !== location.hash) {
+    history.replaceState(null, "", linked);
+}
 const whatIf = new WhatIf(byId("what-if"), byId("cores").textContent);
 new Menu(whatIf, byId("stage"));
 if (puzzle) {
@@ -301,9 +327,12 @@ if (puzzle) {
 if (traces.length > 0) {
     const last = traces[0].states.length - 1;
     player.open(traces[0], puzzle && !linked ? last : stepInLink(last));
+    if (!puzzle && !linked) {
+        narrator.preview();
+    }
 }
-if (/&(if|nodes)=/.test(linked)) {
+if (isRestoring) {
     // The code may take long to load. Until it has, a new address would lack the moves.
     clearTimeout(naming);
-    whatIf.followLink();
+    whatIf.followLink().then(() => isRestoring = false);
 }

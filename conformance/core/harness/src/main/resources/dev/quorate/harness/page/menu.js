@@ -95,7 +95,7 @@ class Menu {
         play(false);
         const {trace, step} = player;
         // A message that has just arrived: what if it had not?
-        const after = thing.matches(".received") ? step - 1 : step;
+        const after = thing.matches(".received") ? thing.letters[0].step - 1 : step;
         const {offers, problem} = await this.#whatIf.offers(after, "_");
         if (trace !== player.trace || step !== player.step) {
             return;
@@ -103,7 +103,7 @@ class Menu {
         const moves = new Moves(offers, line => this.#whatIf.take(line, after));
         const {node, from, to} = thing.dataset;
         const rows = problem ? [note(problem)] : node ? moves.ofNode(node)
-            : from ? moves.ofLink(from, to, after < step ? trace.event(step).message : undefined) : moves.ofCut();
+            : from ? moves.ofLink(from, to, after < step ? trace.event(after + 1).message : undefined) : moves.ofCut();
         this.#chosen = selectorOf(thing);
         this.#box.replaceChildren(element("h3", {id: "menu-title", tabindex: -1}, titleOfThing(thing)), ...rows.filter(Boolean));
         this.#box.togglePopover(true);

@@ -17,14 +17,17 @@ class Messages {
         Object.assign(this, {layout, walls, taken, moves});
     }
 
-    /** Draws the messages after step i, and those that have hit a wall after the state `since`. */
-    draw(trace, i, since) {
-        const {received, sent, waiting} = trace.steps[i];
-        const lost = trace.missed(i);
-        const stopped = trace.steps.slice(since + 1, i).flatMap((_, k) => trace.missed(since + 1 + k))
-            .filter(({from, to}) => (trace.isCut(i, from, to) || !trace.isUp(i, to)) && !lost.some(one => same([one.from, one.to], [from, to])));
+    /** Draws the messages of the steps from `first` to i, and on each wire the last one that was lost after the state `since`. */
+    draw(trace, i, since, first) {
+        const steps = trace.steps.slice(first, i + 1);
+        const sent = steps.flatMap(step => step.sent);
+        const waiting = trace.steps[i].waiting.filter(letter => !sent.includes(letter));
+        const lost = steps.flatMap((_, k) => trace.missed(first + k));
+        const stopped = trace.steps.slice(since + 1, first).flatMap((_, k) => trace.missed(since + 1 + k))
+            .filter(({from, to, sentAt}) => !trace.steps.slice(sentAt + 1, i + 1).flatMap(step => step.sent).concat(lost)
+                .some(later => same([later.from, later.to], [from, to])));
         const kinds = {
-            received: received ? [received] : [],
+            received: steps.flatMap(step => step.received ?? []),
             lost: [...lost, ...stopped],
             sent: sent.filter(letter => !lost.includes(letter)),
             waiting: waiting.filter(letter => letter.arrivedAt > i),
@@ -35,19 +38,21 @@ class Messages {
         for (const group of groups) {
             const {kind, from, to, line} = group;
             const rest = (kind === "lost" ? this.walls.hit(from, to, line) : undefined) ?? REST[kind];
-            group.sign = this.#sign(line, rest, kind === "lost" ? [] : this.walls.boxes);
+            group.sign = kind === "lost" ? this.#sign(line, rest, [], []) : this.#sign(line, rest, this.walls.boxes, stampsOf(group.letters));
             this.taken.push(group.sign);
         }
         groups.forEach(group => group.kind === "lost" ? this.#lost(group, lost.includes(group.letters[0]))
             : this.#message(group, trace.isLate(i, group)));
     }
 
-    /** The box of an envelope or a cross: on its wire, or beside it if the wire is full. */
-    #sign(line, rest, walls) {
-        for (const [dx, dy] of ASIDE) {
-            const box = this.#room(t => ({x: line(t).x + dx, y: line(t).y + dy}), rest, 1, [ENVELOPE], walls);
-            if (box) {
-                return box;
+    /** The box of a stamp, an envelope or a cross: on its wire, or beside it if the wire is full. */
+    #sign(line, rest, walls, stamps) {
+        for (const shape of [...stamps, ENVELOPE]) {
+            for (const [dx, dy] of ASIDE) {
+                const box = this.#room(t => ({x: line(t).x + dx, y: line(t).y + dy}), rest, 1, [shape], walls);
+                if (box) {
+                    return box;
+                }
             }
         }
         return {...line(rest), ...ENVELOPE, t: rest};
@@ -72,7 +77,8 @@ class Messages {
     /** A lost message ends in a cross, at the wall if there is one. */
     #lost({letters, line, sign}, isNew) {
         this.wires.append(svg("path", {class: "wire lost", d: `${pathOf(line, sign.t)}L${sign.x} ${sign.y}`}));
-        this.marks.append(svg("g", {class: "loss"}, titleOfLetters(letters, "is lost"), drawCross(sign, "behind"), drawCross(sign)));
+        const cross = svg("g", {class: "loss"}, titleOfLetters(letters, "is lost"), drawCross(sign, "behind"), drawCross(sign));
+        this.marks.append(Object.assign(cross, {letters}));
         const box = isNew && this.#label(letters, "lost: ", line, sign.t / 2, sign.t);
         if (box) {
             this.taken.push(box);
@@ -83,10 +89,14 @@ class Messages {
     /** The box of the longest label that there is room for. It is enough to name one of several equal messages. */
     #label(letters, prefix, line, rest, end) {
         const {message} = letters[0];
-        const more = letters.length > 1 ? ` +${letters.length - 1}` : "";
-        const labels = [`${nameOf(message)} ${gistOf(message)}`.trim(), nameOf(message)].map(words => prefix + fit(words, 220, 11, 600) + more);
-        const box = this.#named.has(labels[0]) ? undefined
-            : this.#room(line, rest, end, labels.map(label => ({label, w: widthOf(label, 11, 600) + 16, h: 20})), this.walls.boxes);
+        const more = letters.length > 1 ? " …" : "";
+        const labels = [gistOf(message), gistOf(message, "short"), stampOfMessage(message)]
+            .map(gist => prefix + fit(`${nameOf(message)} ${gist}`.trim(), 320, 11, 600) + more);
+        const shapes = labels.map(label => ({label, w: widthOf(label, 11, 600) + 16, h: 20}));
+        // Between two cards, only a label of two lines may fit.
+        const folded = labels.slice(0, 2).map(label => label.replace(" (", "\n(")).filter(label => label.includes("\n"))
+            .map(label => ({label, w: Math.max(...label.split("\n").map(words => widthOf(words, 11, 600))) + 12, h: 32}));
+        const box = this.#named.has(labels[0]) ? undefined : this.#room(line, rest, end, [shapes[0], ...folded, ...shapes.slice(1)], this.walls.boxes);
         if (box) {
             this.#named.add(labels[0]);
         }
@@ -98,10 +108,26 @@ class Messages {
         const taken = [...this.taken, ...walls];
         const {width, height} = this.layout;
         const fractions = Array.from({length: 51}, (_, k) => rest + (k % 2 ? -1 : 1) * Math.ceil(k / 2) * 0.04).filter(t => t >= 0 && t <= end);
-        return shapes.flatMap(shape => fractions.map(t => ({...line(t), ...shape, t}))).find(box =>
-            box.x > box.w / 2 && box.x < width - box.w / 2 && box.y > box.h / 2 && box.y < height - box.h / 2
-            && !taken.some(other => overlaps(box, other, 2)));
+        const isFree = box => box.x > box.w / 2 && box.x < width - box.w / 2 && box.y > box.h / 2 && box.y < height - box.h / 2
+            && !taken.some(other => overlaps(box, other, 2));
+        for (const {label, w, h} of shapes) {
+            for (const t of fractions) {
+                const {x, y} = line(t);
+                const box = {x, y, w, h, t, label};
+                if (isFree(box)) {
+                    return box;
+                }
+            }
+        }
+        return undefined;
     }
+}
+
+/** The shape of the shortest label, if there is one. */
+function stampsOf([{message}, ...more]) {
+    const stamp = stampOfMessage(message);
+    const label = stamp + (more.length > 0 ? " …" : "");
+    return stamp ? [{label, w: widthOf(label, 11, 600) + 8, h: 15}] : [];
 }
 
 const moved = ({x, y}, unit = "") => `translate(${x}${unit}, ${y}${unit})`;
@@ -125,7 +151,8 @@ const headOf = line => arrow(line(0.97), line(1));
 const titleOfLetters = (letters, what) => svg("title", {}, letters.map(({message, from, to}) =>
     [`${nameOf(message)} from ${text(from)} to ${text(to)} ${what}`, detailsOf(message, "type", "from", "to")].filter(Boolean).join(": ")).join("\n"));
 
-const drawLabel = ({label, w, h}) => [svg("rect", {x: -w / 2, y: -h / 2, width: w, height: h, rx: h / 2}), svg("text", {y: 4}, label)];
+const drawLabel = ({label, w, h}) => [svg("rect", {x: -w / 2, y: -h / 2, width: w, height: h, rx: Math.min(10, h / 2)}),
+    label.split("\n").map((words, k, {length}) => svg("text", {y: 4 + 13 * (k - (length - 1) / 2)}, words))];
 
 /** An envelope, or a pile of them. */
 const drawEnvelope = count => [

@@ -1,7 +1,7 @@
 // The narration of a scenario. A paragraph plays its steps, and then the picture marks all that they have changed.
 
-/** The time for a step, in milliseconds. The steps of a long paragraph are faster. */
-const PACE = {first: 600, slowest: 900, fastest: 260, whole: 6000};
+/** The time for a beat, in milliseconds. The beats of a long paragraph are faster. */
+const PACE = {first: 600, slowest: 1000, fastest: 550, whole: 7000};
 
 /** A text in which the parts in backticks are set as code. */
 const withCode = words => words.split("`").map((part, n) => n % 2 ? element("code", {}, part) : part);
@@ -15,6 +15,9 @@ class Narrator {
 
     /** Whether the reader goes by paragraphs, and not by single steps. */
     #isWhole = true;
+
+    /** Whether the page has just opened: it shows the introduction, and the picture that makes the scenario's point. */
+    isPreview = false;
 
     /** @param redraw draws the picture again */
     constructor(redraw) {
@@ -32,13 +35,24 @@ class Narrator {
     /** The state with which the picture compares the current one. */
     get since() {
         const paragraph = this.#paragraphs[this.#current];
-        return paragraph && this.#isWhole && !paragraph.isOwn ? paragraph.from : Math.max(0, player.step - 1);
+        return paragraph && this.#isWhole && !paragraph.isOwn ? paragraph.from : Math.max(0, player.first - 1);
+    }
+
+    /** Shows the state that the scenario has marked as its poster, or else the last one. */
+    preview() {
+        const marked = player.states.findIndex(({story}) => story?.poster);
+        const step = marked < 0 ? player.trace.last : marked;
+        if (this.#paragraphs.length > 1) {
+            this.#move(this.#paragraphs.findIndex(({to}) => step <= to), step, true);
+        }
     }
 
     /** Plays the next paragraph. If the current one is not over, goes to its end instead. */
     next() {
         const {to, isOwn} = this.#paragraphs[this.#current];
-        if (isOwn) {
+        if (this.isPreview) {
+            this.#play(1, this.#paragraphs[1].from, PACE.slowest);
+        } else if (isOwn) {
             player.goTo(player.step + 1);
         } else if (this.#timer) {
             this.#move(this.#current, to);
@@ -51,6 +65,9 @@ class Narrator {
 
     /** Goes to the end of the paragraph before. */
     previous() {
+        if (this.isPreview) {
+            return;
+        }
         const before = Math.max(0, this.#current - 1);
         if (this.#paragraphs[this.#current].isOwn && player.step > this.#paragraphs[before].to) {
             player.goTo(player.step - 1);
@@ -63,17 +80,27 @@ class Narrator {
         const {from, to, isOwn} = this.#paragraphs[paragraph];
         this.#move(paragraph, isOwn ? from + 1 : isCalm.matches ? to : step);
         if (player.step < to && !isOwn) {
-            const pace = clamp(PACE.whole / (to - from), PACE.fastest, PACE.slowest);
-            this.#timer = setTimeout(() => this.#play(paragraph, player.step + 1, pace), delay);
+            const beats = this.#beats(paragraph);
+            const pace = clamp(PACE.whole / beats.length, PACE.fastest, PACE.slowest);
+            this.#timer = setTimeout(() => this.#play(paragraph, beats.find(({last}) => last > player.step).last, pace), delay);
         }
     }
 
-    #move(paragraph, step) {
+    #beats(paragraph) {
+        const {from, to} = this.#paragraphs[paragraph];
+        const beats = [];
+        for (let first = from + 1; first <= to; first = beats.at(-1).last + 1) {
+            beats.push({first, last: player.trace.endOfBeat(first, to)});
+        }
+        return beats;
+    }
+
+    #move(paragraph, step, isPreview = false) {
         this.stop();
-        [this.#current, this.#isWhole] = [paragraph, true];
+        [this.#current, this.#isWhole, this.isPreview] = [paragraph, true, isPreview];
         this.#isMoving = true;
         const stays = step === player.step;
-        player.goTo(step);
+        player.goTo(step, this.#beats(paragraph).findLast(({first}) => first <= step)?.first);
         this.#isMoving = false;
         this.#show();
         if (stays) {
@@ -100,14 +127,17 @@ class Narrator {
         this.stop();
         this.#current = Math.max(0, this.#paragraphs.findIndex(({to}) => player.step <= to));
         this.#isWhole = Math.abs(player.step - before) !== 1;
+        this.isPreview = false;
         this.#show();
     }
 
     #show() {
         const last = this.#paragraphs.length - 1;
-        [...byId("narration").children].forEach((paragraph, k) => paragraph.classList.toggle("current", k === this.#current));
-        byId("paragraph").textContent = `${this.#current + 1} / ${last + 1}`;
-        byId("previous").setAttribute("aria-disabled", this.#current === 0);
-        byId("next").setAttribute("aria-disabled", this.#current === last && player.step === player.trace.last);
+        const shown = this.isPreview ? 0 : this.#current;
+        [...byId("narration").children].forEach((paragraph, k) => paragraph.classList.toggle("current", k === shown));
+        byId("paragraph").textContent = shown === 0 ? "" : `${shown} / ${last}`;
+        byId("next").textContent = this.isPreview ? "Start" : "Next";
+        byId("previous").setAttribute("aria-disabled", shown === 0);
+        byId("next").setAttribute("aria-disabled", shown === last && player.step === player.trace.last);
     }
 }

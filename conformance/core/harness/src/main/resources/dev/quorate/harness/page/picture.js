@@ -10,11 +10,11 @@ function pictureOf(drawing, title) {
         DRAWN.forEach(name => part.setAttribute(name, style.getPropertyValue(name)));
         part.removeAttribute("class");
     });
-    const [, , width, height] = copy.getAttribute("viewBox").split(" ");
+    const [, y, width, height] = copy.getAttribute("viewBox").split(" ");
     copy.setAttribute("xmlns", "http://www.w3.org/2000/svg");
     copy.setAttribute("width", width);
     copy.prepend(svg("title", {}, title),
-        svg("rect", {width, height, fill: getComputedStyle(document.body).backgroundColor}));
+        svg("rect", {y, width, height, fill: getComputedStyle(document.body).backgroundColor}));
     return new XMLSerializer().serializeToString(copy);
 }
 

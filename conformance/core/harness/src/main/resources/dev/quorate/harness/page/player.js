@@ -4,7 +4,8 @@
  *   player.trace                  the Trace (see trace.js); player.states are its states, as ITF has them:
  *                                 {"#meta": {index, event}, nodes, network, ...}
  *   player.step                   the index of the current state; 0 is the initial one
- *   player.goTo(i)                shows another state
+ *   player.first                  the first of the steps that are shown together; see Trace.endOfBeat
+ *   player.goTo(i, first)         shows another state
  *   player.open(itf)              shows another trace
  *   player.replaceFrom(i, states) replaces state i and all later ones, and goes to state i
  *
@@ -14,6 +15,7 @@
 class Player extends EventTarget {
     trace = null;
     step = 0;
+    first = 0;
 
     get states() {
         return this.trace.states;
@@ -24,10 +26,10 @@ class Player extends EventTarget {
         this.#show("trace", step);
     }
 
-    goTo(step) {
+    goTo(step, first) {
         const wanted = Math.max(0, Math.min(this.trace.last, step));
         if (wanted !== this.step) {
-            this.#show("step", wanted);
+            this.#show("step", wanted, first);
         }
     }
 
@@ -37,9 +39,9 @@ class Player extends EventTarget {
         this.#show("trace", i);
     }
 
-    #show(what, step) {
+    #show(what, step, first = step) {
         const from = this.step;
-        this.step = step;
+        [this.step, this.first] = [step, first];
         for (const type of what === "trace" ? ["trace", "step"] : ["step"]) {
             this.dispatchEvent(new CustomEvent(type, {detail: {from}}));
         }

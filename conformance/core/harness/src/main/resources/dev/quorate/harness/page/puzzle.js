@@ -110,7 +110,7 @@ class Puzzle {
         if (state !== this.#result.className) {
             this.#result.className = state;
             this.#result.replaceChildren(...{
-                "solved": [element("p", {}, element("strong", {}, "Solved. "), "With the correct code, this cannot happen."), whyTheRuleExists(reason)],
+                "solved": [element("p", {}, element("strong", {}, "Solved. "), "The correct rule would have prevented this run."), whyTheRuleExists(reason)],
                 "shown": [element("p", {}, "These moves reach the goal.")],
                 "failed": [element("p", {}, element("strong", {}, "No move is left. "), "Undo some moves, or try again.")],
                 "": [],

@@ -25,7 +25,7 @@ class Trace {
         this.shownVariables = this.variables.filter(name =>
             name !== REQUESTS && !(name === "scene" && this.scene(0)) && !(name === "story" && first.story?.line === 0));
         this.#follow();
-        this.requests = requestsIn(this.states, this.meta.spec);
+        this.requests = withClients(requestsIn(this.states, this.meta.spec), this.states);
         this.paragraphs = paragraphsIn(this.states);
         /** The different ways in which the network is split, each a list of groups. */
         this.partitions = [...new Map(this.states.map((_, i) => this.groups(i)).filter(groups => groups.length > 1)
@@ -72,14 +72,29 @@ class Trace {
 
     /** How far the election timer of a node has run, in percent; undefined if it does not run. */
     timer(i, name) {
-        const [before, now] = [Math.max(0, i - 1), i].map(k => at(this.scene(k)?.timers, name));
+        const now = at(this.scene(i)?.timers, name);
         const {type, node} = this.event(i);
-        // A state has the timers of its last moment. A node that has just heard something must not seem to time out at once.
-        return now === undefined || !same(node, name) ? now : ["Timeout", "Suspect"].includes(type) ? 100 : now === 100 ? before ?? 0 : now;
+        // A scenario decides whose timer expires. Another one may be overdue by the clock, but must not look so.
+        return now === undefined ? now : same(node, name) && ["Timeout", "Suspect"].includes(type) ? 100 : Math.min(now, 80);
     }
 
     isLate(i, {key}) {
         return Boolean(this.scene(i)?.transit.some(({message, to, late}) => late && keyOf(message, to) === key));
+    }
+
+    /**
+     * The last step of the beat that begins with step `first`, at most `limit`. The steps of a beat could happen at the same
+     * time: messages arrive that were all sent before it, or a message is sent to one node after the other.
+     */
+    endOfBeat(first, limit = this.last) {
+        const {type} = this.event(first);
+        const joins = i => this.event(i).type === type && (this.steps[i].received ? this.steps[i].received.sentAt < first
+            : /^(Send|Push|Lose|Tick|Disconnect|Elect)/.test(type) || this.requests.some(({asked, isCopy}) => asked === i && isCopy));
+        let last = first;
+        while (last < limit && this.scene(last) && joins(last + 1)) {
+            last++;
+        }
+        return last;
     }
 
     /** The messages that are lost in step i, without those that have arrived before. */
@@ -177,7 +192,7 @@ class Trace {
         if (message && node !== undefined) {
             const key = keyOf(message, node);
             const arrived = old.get(key)?.[0] ?? latest.get(key) ?? {message, from: message.from, to: node, key, arrivedAt: i};
-            step.received = {...arrived, again: arrived.arrivedAt < i};
+            step.received = {...arrived, step: i, again: arrived.arrivedAt < i};
             arrived.arrivedAt = Math.min(arrived.arrivedAt, i);
             if (scene || isMap(network)) {
                 old.get(key)?.shift();
@@ -250,8 +265,8 @@ function paragraphsIn(states) {
     if (narrated.length === 0 && !states[0].story?.introduction) {
         return [];
     }
-    const start = {words: states[0].story.introduction, from: 0};
-    const all = [start, ...(narrated[0]?.from ?? told) > 0 ? [start] : [], ...narrated.filter(({from}) => !isBranch || from < told),
+    const start = {words: states[0].story.introduction, from: Math.max(0, states.findIndex(({story}) => story?.["story-begins"]))};
+    const all = [{...start, from: 0}, ...(narrated[0]?.from ?? told) > start.from ? [start] : [], ...narrated.filter(({from}) => !isBranch || from < told),
         ...isBranch ? [{from: told, isOwn: true}] : []];
     return all.map((paragraph, k) => ({...paragraph, to: all[k + 1]?.from ?? states.length - 1}));
 }

@@ -1,8 +1,8 @@
 // What if something else happens? The page runs the protocol's own Java code, compiled to JavaScript. The reader makes a
 // move after any step, and the rest of the trace is replaced by what the code does. A move is a line such as "crash n1".
 
-/** The milliseconds for which a step is shown while the cluster runs by itself. */
-const RUNNING_PACE = 450;
+/** The milliseconds for which a beat is shown while the cluster runs by itself. */
+const RUNNING_PACE = 600;
 
 /** Fires "change" when the reader's moves have changed. */
 class WhatIf extends EventTarget {
@@ -72,7 +72,15 @@ class WhatIf extends EventTarget {
             this.#say("The link does not fit this puzzle.");
         } else if (this.isPossible && (size !== this.#now.size || link !== this.#now.link)) {
             await this.#restart(size, link, Number(address.get("step")) || 0);
+            this.#recallMoves();
         }
+    }
+
+    /** After a link or a reload, Undo still takes back one move at a time. */
+    #recallMoves() {
+        const {size, link} = this.#now;
+        const parts = link.split(";");
+        parts.slice(2).forEach((_, k) => this.#past.push({size, link: parts.slice(0, k + 2).join(";"), step: Infinity}));
     }
 
     /** Makes these moves after the last recorded step, instead of the reader's. */
@@ -104,6 +112,7 @@ class WhatIf extends EventTarget {
             const {size} = this.#now;
             const itf = this.#continued(this.#now.itf, step);
             this.#show({size, link: this.#code.link(), itf, reason: this.#code.reason()}, step + 1);
+            player.goTo(player.trace.endOfBeat(step + 1), step + 1);
             play(player.step < player.trace.last, RUNNING_PACE);
         }
     }
@@ -170,7 +179,7 @@ class WhatIf extends EventTarget {
         const {step, ...earlier} = this.#past.pop();
         await this.#begin(earlier.size);
         this.#code.follow(earlier.link);
-        this.#show(earlier, step);
+        this.#show({...earlier, itf: earlier.itf ?? this.#continued(this.#begun.itf, parseInt(earlier.link) - 1)}, step);
     }
 
     /** A trace up to a step, and then the states that the code has computed. */

@@ -8,19 +8,53 @@ const detailsOf = (record, ...without) => typeof record.summary === "string" ? r
     .filter(([name]) => !without.includes(name))
     .map(([name, value]) => `${name} ${text(value)}`).join(", ");
 
-/** What matters most in a message, for its label: "(3, a)" for a ballot and a value, or "(yes)". */
-function gistOf({ballot, epoch, slot, value, command, acceptedValue, transaction, version, entries, versions, granted, success, round}) {
+/** The term, ballot, epoch or zxid that a message carries: its `number`, and a `long` and a `short` way to write it. */
+function termOfMessage(message) {
+    const {epoch, counter} = message.zxid ?? message.transaction?.zxid ?? {};
+    const name = ["term", "ballot", "epoch", "acceptedEpoch", "currentEpoch"].find(field => Number.isInteger(message[field]));
+    // "b2" would read like the value b. A refusal carries the higher ballot that its sender has promised.
+    const [word, sign] = name === "ballot" ? [message.type === "Refusal" ? "promised" : name, "#"] : [name, name === "term" ? "t" : "e"];
+    return name ? {number: message[name], long: `${word} ${message[name]}`, short: sign + message[name]}
+        : epoch === undefined ? undefined : {number: epoch, long: `zxid ${epoch}:${counter}`, short: `${epoch}:${counter}`};
+}
+
+const markOfVerdict = ({type, granted, success}) => granted === true ? "✓" : (granted ?? success) === false || type === "Refusal" ? "✗" : "";
+
+/** The shortest label of a message that has a term or the like: "t2✓", or "#3 a". */
+function stampOfMessage(message) {
+    const term = termOfMessage(message);
+    return !term ? "" : message.type === "Refusal" ? "✗" : term.short + markOfVerdict(message) + (/^\w$/.test(message.value) ? ` ${message.value}` : "");
+}
+
+/** The votes that a promise reports. */
+function reportOf({type, ballot, acceptedValue, acceptedBallot, accepted, firstOpenSlot = 1}) {
+    const proposals = isMap(accepted) || Array.isArray(accepted) ? mappings(accepted) : undefined;
+    if (type !== "Promise" || ballot === undefined) {
+        return undefined;
+    } else if (acceptedValue !== undefined && acceptedBallot !== undefined) {
+        return isNone(acceptedValue) ? "no vote" : `voted ${text(acceptedValue)} in ${text(acceptedBallot)}`;
+    }
+    // The promises of other people's specs may have any shape.
+    return !proposals?.every(([, proposal]) => proposal?.command) ? undefined
+        : proposals.filter(([, {command}]) => !isNone(command)).map(([k, {command}]) => `slot ${firstOpenSlot + k - 1}: ${text(command)}`).join(", ")
+            || (firstOpenSlot > 1 ? `no vote from slot ${firstOpenSlot}` : "no vote");
+}
+
+/** What matters most in a message, for its label: "(ballot 3, a)", or "(term 2, yes)". */
+function gistOf(message, form = "long") {
+    const {slot, value, command, transaction, transactions, history, version, entries, versions, granted, success, round, vote} = message;
     const verdict = granted ?? success;
-    const carried = [...elements(entries ?? []), ...elements(versions ?? []), transaction, version];
+    const carried = [...[entries, versions, transactions, history].flatMap(some => elements(some ?? [])), transaction, version];
     const parts = [
-        ballot ?? epoch,
+        termOfMessage(message)?.[form],
         slot === undefined ? undefined : `slot ${text(slot)}`,
         typeof verdict === "boolean" ? (verdict ? "yes" : "no") : value ?? command,
-        isNone(acceptedValue) ? undefined : `voted ${text(acceptedValue)}`,
+        reportOf(message),
+        vote?.leader && `for ${text(vote.leader)}`,
         ...carried.map(each => each?.command ?? each?.value),
         round > 0 ? `round ${round}` : undefined,
     ].filter(part => !isNone(part) && !isObject(part));
-    return parts.length > 0 ? `(${parts.join(", ")})` : "";
+    return parts.length > 0 ? `(${parts.join(", ").replaceAll("NoOp", "no-op")})` : "";
 }
 
 /** "a", "a and b", "a, b and c". */
@@ -51,6 +85,27 @@ function sentence(trace, i) {
     return event.label ?? (trace.meta.spec in DRAWINGS && (ofEnvironment(trace, i) ?? ofNode(trace, i)) || plainly(event));
 }
 
+/** What happens in the steps from `first` to i, which travel together. */
+function sentenceOfBeat(trace, first, i) {
+    if (first === i) {
+        return sentence(trace, i);
+    }
+    const steps = trace.steps.slice(first, i + 1);
+    const received = steps.flatMap(step => step.received ?? []);
+    const letters = received.length > 0 ? received : steps.flatMap(({sent}) => sent);
+    const [from, to, kinds] = [({from}) => from, ({to}) => to, ({message}) => nameOf(message)].map(part => [...new Set(letters.map(part))].sort());
+    if (received.length > 0) {
+        return kinds.length > 1 || (from.length > 1 && to.length > 1) ? `${received.length} messages arrive: ${listOf(kinds)}`
+            : `${listOf(to)} receive${to.length > 1 ? "" : "s"} ${kinds[0]} from ${listOf(from)}`;
+    }
+    const copy = trace.requests.find(({asked, isCopy}) => asked === i && isCopy);
+    if (copy) {
+        return `${copy.client} sends ${copy.command} to ${listOf(steps.map((_, k) => trace.event(first + k).node).sort())}`;
+    }
+    return /^(Send|Push)/.test(trace.event(i).type) && from.length === 1 ? `${from[0]} sends ${listOf(kinds)} to ${listOf(to)}`
+        : `${sentence(trace, i)}, after ${i - first} similar step${i - first > 1 ? "s" : ""}`;
+}
+
 function plainly(event) {
     const details = detailsOf(event, "type", "node");
     return (event.node === undefined ? event.type : `${text(event.node)}: ${event.type}`) + (details && ` (${details})`);
@@ -66,6 +121,8 @@ function ofEnvironment(trace, i) {
             return `${server === undefined ? "A node" : text(server)} crashes`;
         case "Partition":
             return cutInWords(trace, i);
+        case "LocalRead":
+            return `${text(server)} answers a read from its own copy`;
         case "GiveUp":
             return `The client of ${text(server)} stops waiting`;
         case "ClientTimeout":
@@ -93,7 +150,7 @@ function ofNode(trace, i) {
     const {sent} = trace.steps[i];
     const name = text(node);
     if (request) {
-        return `${request.isCopy ? "The client also" : "A client"} asks ${name} ${request.command === undefined ? "to read" : `${request.isDecision ? "for" : "to write"} ${request.command}`}`;
+        return `${request.client}${request.isCopy ? " also" : ""} asks ${name} ${request.command === undefined ? "to read" : `${request.isDecision ? "for" : "to write"} ${request.command}`}`;
     } else if (/^(Send|Push|Pull|Start|Retry)/.test(type) && sent.length > 0) {
         return `${name} sends ${nameOf(sent[0].message)} to ${listOf(sent.map(({to}) => text(to)).sort().map(to => to === name ? "itself" : to))}`;
     }

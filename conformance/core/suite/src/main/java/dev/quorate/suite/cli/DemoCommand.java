@@ -82,7 +82,7 @@ final class DemoCommand implements Callable<Integer> {
         console.line("");
         console.line("Your files have not changed. What next:");
         console.line("");
-        console.line("   %s show raft-figure-8     how this bug loses a committed entry", PROGRAM);
+        console.line("   %s show raft-figure-8     why the correct code does not commit such an entry", PROGRAM);
         console.line("   %s bugs                   which systems had it, and other bugs to plant", PROGRAM);
         console.line("   %s verify                 check all protocols; takes about two minutes", PROGRAM);
         console.line("   %s serve --local 3        run a cluster of the same code", PROGRAM);

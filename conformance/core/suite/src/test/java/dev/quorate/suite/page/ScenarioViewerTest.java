@@ -95,22 +95,25 @@ class ScenarioViewerTest {
     @Test
     void eachParagraphShowsWhatItsStepsHaveDone() {
         assertEquals("Two sides. Only one has a majority.", text("#narration"));
+        assertEquals("down", text("[data-node=n1] .role"), "it opens on the last state");
         click("#next");
         assertEquals("An election.", text("#narration"));
         assertEquals("Leader", text("[data-node=n1] .role"));
+        assertEquals("A quorum: n1, n2, n3, n4 and n5 have voted for n1 in term 1.", text("#quorum"));
         assertEquals(4, count("#stage .timer"), "a leader has no election timer");
         click("#next");
         assertEquals(1, count("#stage .partition"));
         assertEquals(3, count("#stage .loss"));
         assertEquals(0, count("#stage .message.waiting"), "a lost message is not on its way");
         assertEquals("waiting…", text(".client .knows"));
-        assertEquals("term 1", text("[data-node=n3] .entry.changed:not(.committed) .term"));
+        assertEquals("term 1", text("[data-log=n3] .entry.changed:not(.committed) .term"));
         assertEquals(List.of(), browser.barriers());
         click("#next");
         assertEquals(List.of(0, 1), List.of(count("#stage .partition"), count("#stage .cut")));
         assertEquals("no answer", text(".client .knows"));
         click("#next");
         assertEquals("The moral.", text("#narration"));
+        click("#more");
         click("#back");
         assertEquals("One link.", text("#narration"));
         assertEquals("The link between n2 and n4 is cut", text("#sentence"));
@@ -119,12 +122,12 @@ class ScenarioViewerTest {
     }
 
     @Test
-    void aParagraphPlaysItsStepsOneByOne() {
+    void theMessagesOfABroadcastArriveTogether() {
         browser.prefer("prefers-reduced-motion", "no-preference");
         browser.ask("(window.seen = [], player.addEventListener('step', () => seen.push(player.step)))");
         click("#next");
-        browser.await("seen.length >= 2");
-        assertEquals("1,2", browser.ask("seen.slice(0, 2).join()"));
+        browser.await("seen.length >= 4");
+        assertEquals("0,1,5,9", browser.ask("seen.join()"));
     }
 
     @Test

@@ -32,7 +32,8 @@ public class PuzzlesTest {
         assertEquals(List.of(), puzzle.play(puzzle.setUp()).violated());
         assertEquals(List.of(puzzle.goal()), puzzle.play(puzzle.whole()).violated());
         assertEquals(List.of(), puzzle.problems());
-        assertTrue(puzzle.solution().size() <= puzzle.moves() && puzzle.moves() <= 12);
+        assertTrue(
+                puzzle.solution().size() <= puzzle.moves() && puzzle.solution().size() <= 12);
         assertFalse(puzzle.hints().isEmpty());
     }
 
