@@ -6,6 +6,7 @@ import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.value.ItfValuePrinter;
 import dev.quorate.checker.value.Value;
 import dev.quorate.core.Command;
+import dev.quorate.course.living.LivingCluster;
 import dev.quorate.course.player.Offer;
 import dev.quorate.course.player.Scenario;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.teavm.jso.JSExport;
  */
 public final class Main {
     private static Scenario<?, ?, ?, ?> scenario;
+    private static LivingCluster<?, ?, ?> living;
     private static String reason = "";
     private static Predicate<String> checked = property -> true;
 
@@ -118,6 +120,30 @@ public final class Main {
     @JSExport
     public static String link() {
         return scenario.link();
+    }
+
+    /** Starts a {@link LivingCluster}. */
+    @JSExport
+    public static void startLiving(String protocol) {
+        living = LivingCluster.of(protocol);
+    }
+
+    /** See {@link LivingCluster#runUntil}. */
+    @JSExport
+    public static boolean runLiving(int time) {
+        return living.runUntil(time);
+    }
+
+    /** See {@link LivingCluster#move}. */
+    @JSExport
+    public static void moveLiving(String line) {
+        living.move(line);
+    }
+
+    /** See {@link LivingCluster#view}. */
+    @JSExport
+    public static String viewLiving() {
+        return new ItfValuePrinter("", Set.of()).print(living.view());
     }
 
     /** The first state in which a property is violated; -1 if there is none. */

@@ -78,7 +78,7 @@ final class Run<S, E, M, G> {
             Optional<Choice<E, M>> next = clock.next(PATIENCE);
             if (next.isEmpty() || steps.size() > shown + MOST_IDLE_STEPS || (!mustGoOn && isCalm())) {
                 return (hasChanged
-                                ? "It has stopped, because nothing has changed for a while."
+                                ? "The cluster has settled: no node has changed for a while."
                                 : "No node changes by itself.")
                         + situation();
             }

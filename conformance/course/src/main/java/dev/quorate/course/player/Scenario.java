@@ -195,7 +195,7 @@ public final class Scenario<S, E, M, G> {
         return list.get(list.size() - 1);
     }
 
-    /** The timers after the first states. Time has passed only where the cluster ran by itself. */
+    /** The timers after the first states. They have expired only where the cluster ran by itself. */
     private Clock<S, E, M> clock(int states) {
         Clock<S, E, M> clock = new Clock<>(moments.get(0));
         boolean runs = false;
@@ -325,13 +325,13 @@ public final class Scenario<S, E, M, G> {
         return new Trace(whole.header(), whole.variables(), whole.states().subList(from, states.size()), whole.loop());
     }
 
-    /** Converts the new moments, and once more the one before them, whose timers a timeout may have changed. */
+    /** Converts the new moments. A scene also depends on the moment before it. */
     private void convert() {
-        int known = Math.max(0, converted.size() - 1);
+        int known = converted.size();
         int first = Math.max(0, known - 1);
         List<Trace.State> more = Scenes.of(
                 moments.subList(first, size()), clock(size()).elections().subList(first, size()));
-        converted.subList(known, converted.size()).clear();
+
         converted.addAll(more.subList(known - first, more.size()));
     }
 }

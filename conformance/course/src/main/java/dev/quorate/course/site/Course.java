@@ -82,7 +82,12 @@ public final class Course {
 
         private String page(Path file) throws IOException {
             String name = root.relativize(file).toString();
-            if (name.endsWith(".md")) {
+            Optional<Links.Comparison> both = links.comparison(file);
+            if (both.isPresent()) {
+                return layout.page(
+                        file,
+                        SideBySide.article(both.get().protocol(), both.get().files()));
+            } else if (name.endsWith(".md")) {
                 return layout.page(file, new Markdown(file, links).article(glossary));
             }
             String content = Files.isDirectory(file)

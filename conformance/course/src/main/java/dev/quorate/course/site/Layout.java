@@ -2,6 +2,7 @@ package dev.quorate.course.site;
 
 import static dev.quorate.harness.page.TracePage.escaped;
 
+import dev.quorate.harness.page.TracePage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Puts an article on a page, with the contents of the course and links to the previous and the next chapter. */
 final class Layout {
@@ -35,7 +37,22 @@ final class Layout {
 
     /** The texts of the files that all pages load, by their names. */
     static Map<String, String> sharedFiles() throws IOException {
-        return Map.of("course.css", resource("course.css"), "course.js", resource("course.js"));
+        String drawing = Stream.of("values.js", "svg.js", "words.js", "drawings.js", "layout.js", "grid.js")
+                .map(TracePage::resource)
+                .collect(Collectors.joining("\n"));
+        String cores =
+                "var protocols = {};\n(function (exports) {\n" + TracePage.resource("cores.js") + "\n})(protocols);\n";
+        return Map.of(
+                "course.css",
+                resource("course.css"),
+                "course.js",
+                resource("course.js"),
+                "living.html",
+                resource("living.html"),
+                "living.css",
+                resource("living.css"),
+                "living.js",
+                cores + drawing + resource("living.js"));
     }
 
     String page(Path file, Article article) {

@@ -3,7 +3,10 @@ package dev.quorate.course.site;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -20,6 +23,11 @@ final class Links {
     private final Set<Path> included = new HashSet<>();
     private final Queue<Path> unwritten = new ArrayDeque<>();
     private final Map<String, Path> players = new TreeMap<>();
+
+    private final Map<Path, Comparison> comparisons = new HashMap<>();
+
+    /** See {@link SideBySide#article}. */
+    record Comparison(String protocol, List<Path> files) {}
 
     Links(Path root, Consumer<String> problems) {
         this.root = root;
@@ -40,6 +48,18 @@ final class Links {
     /** The scenarios and puzzles that chapters link to, by the paths of their players. Each is one folder deep. */
     Map<String, Path> players() {
         return players;
+    }
+
+    /** Includes the page of a comparison, as if it were a chapter. Returns its address as seen from another one. */
+    String compare(Comparison comparison) {
+        String name = comparison.protocol().toLowerCase(Locale.ROOT).replaceAll("\\W+", "-");
+        Path page = root.resolve(COURSE).resolve("spec-and-code-" + name + ".md");
+        comparisons.put(page, comparison);
+        return address(page, page);
+    }
+
+    Optional<Comparison> comparison(Path page) {
+        return Optional.ofNullable(comparisons.get(page));
     }
 
     /** The file that a relative link on a page means. If there is none, the link is reported. */

@@ -18,6 +18,7 @@ import org.commonmark.ext.heading.anchor.IdGenerator;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
+import org.commonmark.node.HtmlInline;
 import org.commonmark.node.Image;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
@@ -39,6 +40,12 @@ final class Markdown {
             <figcaption>%1$s <a href="%2$s">Open on its own page</a></figcaption>
             </figure>
             """;
+
+    /** Each row of this page's tables names a protocol, and links to its modules and its class. */
+    private static final String COMPARISONS = "spec-and-code.md";
+
+    /** In a chapter, the living cluster takes the place of this recording. */
+    private static final String RECORDING = "living-cluster.gif";
 
     private final Path file;
     private final Links links;
@@ -97,12 +104,14 @@ final class Markdown {
     }
 
     Article article(Glossary glossary) {
-        if (links.isChapter(file) && !file.endsWith(Glossary.FILE)) {
+        if (links.isChapter(file) && !file.endsWith(Glossary.FILE) && !file.endsWith(COMPARISONS)) {
             glossary.link(document);
         }
+        if (file.endsWith(COMPARISONS)) {
+            all(TableBody.class, document).forEach(table -> children(table).forEach(this::compare));
+        }
         all(Link.class, document).forEach(link -> relink(link, glossary));
-        all(Image.class, document)
-                .forEach(image -> address(image.getDestination()).ifPresent(image::setDestination));
+        all(Image.class, document).forEach(this::show);
         all(IndentedCodeBlock.class, document).forEach(block -> replace(block, Code.block("", block.getLiteral())));
         all(FencedCodeBlock.class, document).forEach(block -> replace(block, quotation(block)));
         String html = HtmlRenderer.builder()
@@ -111,6 +120,26 @@ final class Markdown {
                 .build()
                 .render(document);
         return new Article(title(), html, sections);
+    }
+
+    private void show(Image image) {
+        if (links.isChapter(file) && image.getDestination().endsWith(RECORDING)) {
+            replace(image.getParent(), PLAYER.formatted(escaped(text(image)), "living.html"));
+        } else {
+            address(image.getDestination()).ifPresent(image::setDestination);
+        }
+    }
+
+    private void compare(Node row) {
+        Node name = row.getFirstChild().getFirstChild();
+        List<Path> files = all(Link.class, row).stream()
+                .flatMap(link -> links.target(file, link.getDestination()).stream())
+                .toList();
+        HtmlInline link = new HtmlInline();
+        link.setLiteral("<a href=\"%s\"><b>%s</b></a>"
+                .formatted(links.compare(new Links.Comparison(text(name), files)), escaped(text(name))));
+        name.insertAfter(link);
+        name.unlink();
     }
 
     private void relink(Link link, Glossary glossary) {

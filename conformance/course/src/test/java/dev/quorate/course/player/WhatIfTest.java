@@ -110,7 +110,7 @@ class WhatIfTest {
         reader.show(1, 4);
         reader.move("[data-node=n1]", "crash n1");
         reader.press("Let it run");
-        assertEquals("It has stopped, because nothing has changed for a while. n2 leads.", reader.text(STATUS));
+        assertEquals("The cluster has settled: no node has changed for a while. n2 leads.", reader.text(STATUS));
         reader.show(2, 23);
         reader.move("[data-node=n3]", "crash n3");
         reader.press("Let it run");

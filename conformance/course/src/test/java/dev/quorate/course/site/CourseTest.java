@@ -80,17 +80,19 @@ class CourseTest {
     }
 
     @Test
-    void everyChapterHasAScenarioAQuotationAndAPuzzle() throws IOException {
+    void everyChapterHasAPictureAScenarioAQuotationAPuzzleAndThreeQuestions() throws IOException {
         List<Path> chapters = pages(1).stream()
                 .filter(page -> page.getFileName().toString().matches("\\d\\d-.*"))
                 .toList();
         assertEquals(10, chapters.size());
         for (Path chapter : chapters) {
             String html = Files.readString(chapter);
+            assertEquals(3, html.split("<summary>", -1).length - 1, chapter.toString());
             Stream.of(
                             "data-src=\"scenarios/",
                             "data-src=\"puzzles/",
                             "class=\"quotation\"",
+                            "</h1>\n<p><img",
                             "glossary.html#",
                             "rel=\"next\"")
                     .forEach(part -> assertTrue(html.contains(part), chapter + " lacks " + part));
@@ -127,6 +129,36 @@ class CourseTest {
             loadPlayers(browser);
             crashANodeInThePuzzle(browser);
             openAMenuAtTheEdgeOfTheScreen(browser);
+            browser.driver().navigate().refresh();
+            loadPlayers(browser);
+            browser.driver().switchTo().frame(browser.driver().findElement(By.cssSelector("[data-src^='puzzles/']")));
+            browser.await("whatIf.moves.join() === 'crash n1'");
+        }
+    }
+
+    @Test
+    void eachProtocolOfTheLivingClusterReplacesAKilledLeader() {
+        try (Browser browser = Browser.start()) {
+            browser.prefer("prefers-reduced-motion", "reduce");
+            browser.driver().get(Browser.address(site.resolve("living.html")));
+            assertEquals("Play", browser.driver().findElement(By.id("pause")).getText());
+            browser.driver().findElement(By.cssSelector("#cluster .leads")).click();
+            for (String protocol : List.of("zab", "multi-paxos", "raft")) {
+                browser.driver()
+                        .findElement(By.cssSelector("[value=" + protocol + "]"))
+                        .click();
+                assertEquals("n5", browser.ask("document.querySelector('#cluster .leads').dataset.node"));
+                browser.ask("act(() => timeline.advance(5000))");
+                assertEquals("n5", browser.ask("document.querySelector('#cluster .down').dataset.node"));
+                assertEquals(1L, browser.ask("document.querySelectorAll('#cluster .leads').length"));
+                browser.driver().findElement(By.id("later")).click();
+                Object picture = browser.ask("byId('cluster').innerHTML");
+                Stream.of("later", "earlier")
+                        .forEach(id -> browser.driver().findElement(By.id(id)).click());
+                assertEquals(picture, browser.ask("byId('cluster').innerHTML"));
+            }
+            assertEquals(List.of(), browser.errors());
+            assertEquals(List.of(), browser.barriers());
         }
     }
 
@@ -186,7 +218,7 @@ class CourseTest {
             String player = PLAYERS + "[" + i + "]";
             browser.await("(%1$s.scrollIntoView(), %1$s.style.height !== '')".formatted(player));
             browser.driver().switchTo().frame(i);
-            browser.await("document.querySelector('#stage .card') !== null");
+            browser.await("document.querySelector('[data-node]') !== null");
             browser.await("document.documentElement.scrollHeight <= innerHeight + 1");
             assertEquals(true, browser.ask("document.documentElement.scrollWidth <= innerWidth"), player);
             browser.driver().switchTo().defaultContent();

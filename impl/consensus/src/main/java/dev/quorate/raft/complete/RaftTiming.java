@@ -17,7 +17,9 @@ import java.util.function.Predicate;
  * longer than in the paper (§9.3), because shared machines may pause.
  */
 public final class RaftTiming implements Timing<Node, Event> {
-    private static final int ELECTION = 0;
+    /** The number of the timer with which a follower waits for its leader. */
+    public static final int ELECTION = 0;
+
     private static final int HEARTBEAT = 1;
 
     /** Expires when there are new entries to send. */

@@ -16,7 +16,8 @@ import java.util.TreeMap;
  */
 public record PeerConnections(long boot, long calls, Map<NodeId, PeerConnection> open) {
     public PeerConnections {
-        open = Collections.unmodifiableSortedMap(
+        // The course runs this in a browser, where the JDK's unmodifiableSortedMap is missing.
+        open = Collections.unmodifiableMap(
                 open instanceof SortedMap<NodeId, PeerConnection> sorted ? sorted : new TreeMap<>(open));
     }
 

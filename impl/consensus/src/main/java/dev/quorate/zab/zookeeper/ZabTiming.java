@@ -29,7 +29,9 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int START = 0;
     private static final int NOTIFY = 1;
     private static final int FINALIZE = 2;
-    private static final int TIMEOUT = 3;
+    /** The number of the timer with which a follower waits for its leader. */
+    public static final int TIMEOUT = 3;
+
     private static final int QUORUM = 4;
     private static final int ALIVE = 5;
     private static final int REPORT = 6;

@@ -27,7 +27,8 @@ import java.util.function.Predicate;
  * each node needs its own object.
  */
 public final class MultiPaxosTiming implements Timing<Node, Event> {
-    private static final int ELECTION = 0;
+    /** The number of the timer with which a follower waits for its leader. */
+    public static final int ELECTION = 0;
 
     /** Expires when a node begins a ballot for which it needs no pre-votes. */
     private static final int STAND = 1;

@@ -1,0 +1,77 @@
+// Draws each step and each beat of the page's traces, and compares the picture with the raw states of the run.
+// Returns what is false, and the harm that the pictures show: stale reads, and two chosen values.
+traces.flatMap(itf => {
+    if (!puzzle) {
+        player.open(itf);
+    }
+    const {trace} = player;
+    const {states} = trace;
+    const found = new Set();
+    const all = selector => [...stage.svg.querySelectorAll(selector)];
+    const copies = (letters, {message, to}) => letters.filter(other => same([other.message, other.to], [message, to])).length;
+    const arrival = i => trace.event(i).message && trace.event(i).node ? [{message: trace.event(i).message, to: trace.event(i).node}] : [];
+
+    // Only a message on its way arrives, and a step sends a message at most once. So one that has left the network never arrives.
+    function checkMessages(first, i, check) {
+        const steps = states.map((_, k) => k).slice(first, i + 1);
+        const arrivals = steps.flatMap(arrival);
+        const lost = all(".loss").flatMap(({letters}) => letters);
+        const [before, after] = [first - 1, i].map(k => states[k].scene.transit);
+        arrivals.forEach(letter => check(copies(before, letter) > 0, "a message arrives that was not on its way"));
+        lost.forEach(letter => {
+            const sent = steps.filter(k => trace.event(k).node === letter.from).length;
+            check(copies([...lost, ...arrivals, ...after], letter) <= copies(before, letter) + sent, `${letter.message.type} is drawn as lost, but is not`);
+        });
+        const drawn = selector => all(selector).flatMap(({letters}) => letters);
+        const isSame = (letters, real) => letters.length === real.filter(({message, to}) => message.from !== to).length
+            && letters.every(letter => copies(letters, letter) === copies(real, letter));
+        check(isSame(drawn(".message.received"), arrivals), "other messages arrive");
+        check(isSame(drawn(".message:is(.sent, .waiting)"), after), "other messages are on their way");
+    }
+
+    function checkClients(i, check) {
+        const records = states.slice(0, i + 1).flatMap(state => state[REQUESTS]);
+        const newest = Math.max(...records.map(({asked}) => asked));
+        check(records.length === 0 || trace.meta.spec === "fast-paxos" || all(`[data-asked="${newest}"]`).length === 1, "the latest request is missing");
+        for (const client of all(".client:not(.idle)")) {
+            const {status, command, answer} = records.findLast(({asked}) => asked === Number(client.dataset.asked));
+            const [asks, knows] = [".asks", ".knows"].map(part => client.querySelector(part).textContent);
+            const told = {WAITS: "waiting…", REFUSED: "refused", UNANSWERED: "no answer"}[status]
+                ?? (command && !/^(basic|fast)-paxos$/.test(trace.meta.spec) ? "ok" : answer ?? "no value");
+            check(knows.replace(/^(gets|got) |: stale!$/, "") === told && asks.endsWith(command ?? "read"), `"${asks}, ${knows}" in place of "${told}"`);
+            check(!client.matches(".stale"), `${asks} ${knows}`, "");
+        }
+    }
+
+    function checkLogs(i, check) {
+        for (const row of all("[data-log]")) {
+            const {log, commitIndex} = at(states[i].nodes, row.dataset.log);
+            const drawn = [...row.querySelectorAll(".entry")].map(entry => entry.querySelector("title").textContent);
+            const real = trace.meta.spec !== "raft" ? drawn
+                : log.map(({command, term}, k) => `${command}, term ${term}, ${k < commitIndex ? "" : "not known to be "}committed`);
+            check(same(drawn, real), `${row.dataset.log} has another log`);
+        }
+        all(".grid .tag").forEach(({textContent}) => check(!textContent.includes(","), `Chosen in one slot: ${textContent}`, ""));
+    }
+
+    // A paragraph keeps the crosses of its earlier steps.
+    for (const {from, to} of trace.paragraphs) {
+        stage.draw(trace, to, from, false);
+        const lost = states.slice(from, to + 1).flatMap(({scene}) => scene.lost);
+        all(".loss").flatMap(({letters}) => letters).filter(letter => copies(lost, letter) === 0).forEach(() => found.add(`a false cross in step ${to}`));
+    }
+    for (let first = 1; first <= trace.last; first++) {
+        for (const i of new Set([first, trace.endOfBeat(first)])) {
+            const check = (holds, what, where = ` in steps ${first} to ${i}`) => holds || found.add(what + where);
+            stage.draw(trace, i, first - 1, false, first);
+            checkMessages(first, i, check);
+            checkClients(i, check);
+            checkLogs(i, check);
+            const chosen = document.querySelector("#quorum strong")?.textContent;
+            const learned = mappings(states[i].nodes).map(([, node]) => node.learner?.learned).filter(value => !isNone(value));
+            check(learned.every(value => chosen?.includes(value)), "a value is learned, but not marked as chosen");
+            check(!chosen?.includes(" and "), chosen, "");
+        }
+    }
+    return [...found].map(what => `${trace.meta.name.replace(/.*\/|\.txt/g, "")}: ${what}`);
+})
