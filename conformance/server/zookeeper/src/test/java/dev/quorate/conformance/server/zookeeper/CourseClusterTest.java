@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZooKeeperMain;
@@ -67,6 +68,9 @@ class CourseClusterTest {
                 Terminal second = new Terminal(folder, "second", clientPorts)) {
             ShownCommand serve = commands.get(0);
             first.type(new ShownCommand(serve.command() + " --port " + ports.get(0), serve.promised()));
+            Matcher leader = Pattern.compile("kill -9 (\\d+)").matcher(first.printedAfter(0));
+            assertTrue(leader.find());
+            second.shell.tell("leader=" + leader.group(1));
             commands.subList(1, commands.size()).forEach(second::type);
         }
     }
