@@ -12,7 +12,6 @@ import dev.quorate.harness.time.NodeTimers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class LivingCluster<S, E, M> {
     private final List<Value> news = new ArrayList<>();
 
     /** The moves that wait for a leader. */
-    private final Set<String> postponed = new LinkedHashSet<>();
+    private final List<String> postponed = new ArrayList<>();
 
     /** The last two times at which something visible has happened. */
     private int changedAt;
@@ -282,7 +281,9 @@ public final class LivingCluster<S, E, M> {
                 .filter(Server::leads)
                 .max(Comparator.comparingLong(server -> server.status().term()));
         if (leader.isEmpty() && (line.equals("write") || words.contains("leader"))) {
-            postponed.add(line);
+            if (line.equals("write") || !postponed.contains(line)) {
+                postponed.add(line);
+            }
             tell("leaderless", words.get(0));
             return;
         }

@@ -111,7 +111,7 @@ function drawConnections(trace, i, layout) {
 /** Explains the signs that a trace has. */
 function keyOfSigns(trace, drawings) {
     const sign = (width, drawing, words) => element("span", {}, svg("svg", {viewBox: `0 0 ${width} 20`, width, "aria-hidden": "true"}, drawing), words);
-    const entry = committed => svg("g", {class: `entry hue1${committed ? " committed" : ""}`},
+    const entry = committed => svg("g", {class: `entry ${drawings.some(({log}) => log?.[0]?.term) ? "hue1" : "plain"}${committed ? " committed" : ""}`},
         svg("rect", {class: "slot", x: 1, y: 3, width: 16, height: 14, rx: 3}));
     const logs = drawings.filter(lengthOf);
     const term = trace.steps.flatMap(({sent}) => sent).map(({message}) => termOfMessage(message)).find(each => each?.number);
