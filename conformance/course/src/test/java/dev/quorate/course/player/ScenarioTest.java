@@ -176,12 +176,13 @@ class ScenarioTest {
     }
 
     @Test
-    void theTimersShowWhichNodeTimesOutNext() {
+    void theTimersRunUntilATimeoutAndAMessageRestartsThem() {
         Scenario<?, ?, ?, ?> scenario = Scenario.afresh("raft", 3);
         // The shortest timeout is 150 ms. The timers of n1 and n2 run for 187.5 and 225 ms.
         scenario.follow("1;timeout n3;stabilize;crash n2");
         List<Trace.State> states = scenario.trace(0).states();
-        assertEquals("(n1 :> 80 @@ n2 :> 66 @@ n3 :> 100)", timers(states.get(0)));
+        assertEquals("(n1 :> 0 @@ n2 :> 0 @@ n3 :> 0)", timers(states.get(0)));
+        assertEquals("(n1 :> 80 @@ n2 :> 67 @@ n3 :> 0)", timers(states.get(1)));
         assertEquals("(n1 :> 1)", timers(states.get(states.size() - 1)));
     }
 

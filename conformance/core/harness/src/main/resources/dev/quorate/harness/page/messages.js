@@ -25,7 +25,9 @@ class Messages {
         const lost = steps.flatMap((_, k) => trace.missed(first + k));
         const stopped = trace.steps.slice(since + 1, first).flatMap((_, k) => trace.missed(since + 1 + k))
             .filter(({from, to, sentAt}) => !trace.steps.slice(sentAt + 1, i + 1).flatMap(step => step.sent).concat(lost)
-                .some(later => same([later.from, later.to], [from, to])));
+                .some(later => same([later.from, later.to], [from, to])))
+            // Beside such a cross, a message that is still on its way would look lost.
+            .filter(({from, to}) => !waiting.some(letter => letter.arrivedAt > i && [from, to].every(end => [letter.from, letter.to].includes(end))));
         const kinds = {
             received: steps.flatMap(step => step.received ?? []),
             lost: [...lost, ...stopped],

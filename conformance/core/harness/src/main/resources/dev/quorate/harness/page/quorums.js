@@ -90,7 +90,7 @@ const DEEDS = {
 };
 
 /** A deed in one word, for the members of its quorum. */
-const tagOfDeed = deed => /^have (\w+ed) /.exec(deed)?.[1] ?? (deed.startsWith("store") ? "stored" : "in sync");
+const tagOfDeed = deed => /^have (\w+ed) /.exec(deed)?.[1] ?? (deed.startsWith("store") ? "stored" : deed.replace("have currentEpoch", "epoch"));
 
 /** A node as a row of the grid. */
 const rowOf = (trace, i, name) => ({...drawingOf(trace, i, name), name, isUp: trace.isUp(i, name)});
