@@ -1,6 +1,7 @@
 package dev.quorate.judge;
 
 import dev.quorate.judge.adapter.Entry;
+import dev.quorate.judge.adapter.RaftFacts;
 import dev.quorate.judge.adapter.Summary;
 import dev.quorate.judge.adapter.Traits.Delivery;
 import dev.quorate.judge.adapter.Traits.Feature;
@@ -94,7 +95,9 @@ final class Episodes {
     /** Forms a group, which keeps the leader or elects one. Returns its leader. */
     private int chooseLeader() {
         int leader = run.referee().leader();
-        if (!reigns.isEmpty() && driver.chance(0.2)) {
+        if (driver.chance(reigns.isEmpty() ? 0.1 : 0.02)) {
+            return rivals();
+        } else if (!reigns.isEmpty() && driver.chance(0.2)) {
             begin(NodeSet.all(nodes));
             return leader;
         } else if (driver.hasOneClock && !reigns.isEmpty() && driver.chance(0.15)) {
@@ -315,13 +318,62 @@ final class Episodes {
         return run.referee().leader();
     }
 
+    /** Two nodes stand in one term. The requests of the loser arrive only when the others may have forgotten their votes. */
+    private int rivals() {
+        begin(NodeSet.all(nodes));
+        int before = run.referee().leaders();
+        NodeSet.list(group).forEach(node -> timeOut(node, first));
+        int pair = NodeSet.of(driver.anyNode()) | NodeSet.of(driver.anyNode());
+        lose(letter -> letter.number >= first && !NodeSet.has(pair, letter.sender));
+        int winner = driver.oneOf(NodeSet.list(pair));
+        Predicate<Letter> asks = letter -> letter.summary instanceof RaftFacts.RequestVote;
+        for (int left = 12 * nodes; left > 0 && run.referee().leaders() == before; left--) {
+            among(group).stream()
+                    .filter(letter -> !asks.test(letter) || letter.sender == winner)
+                    .min(Comparator.comparing(asks::test))
+                    .ifPresent(run::deliver);
+        }
+        for (Letter late : among(group).stream().filter(asks).toList()) {
+            if (run.traits().has(Feature.RESTARTS) && driver.chance(0.5)) {
+                run.execute(Verb.RESTART, late.receiver, 0);
+            }
+            timeOut(late.receiver, run.letters().size());
+            if (run.inTransit().contains(late)) {
+                driver.deliver(late);
+            }
+        }
+        return run.referee().leader();
+    }
+
     // The work of a leader.
+
+    /** A node is asked for a read in two of its lives. The messages to the first life arrive again in the second. */
+    private void readTwice(int node) {
+        int since = run.letters().size();
+        run.execute(Verb.RESTART, node, 0);
+        driver.tick(run.referee().leader());
+        exchange(ALL_MESSAGES, () -> false);
+        run.request(Verb.READ, node);
+        exchange(ALL_MESSAGES, () -> false);
+        run.execute(Verb.RESTART, node, 0);
+        for (Letter old : sentSince(since).toList()) {
+            if (old.receiver == node && run.delivery() == Delivery.DATAGRAMS) {
+                driver.deliver(old);
+                run.request(Verb.READ, node);
+            }
+        }
+    }
 
     /** A leader gets requests, and talks to the group. Returns the leader after that. */
     private int work(int leader) {
         int before = run.referee().leaders();
         for (int count = driver.below(driver.chance(0.2) ? 10 : 4); count > 0; count--) {
             driver.request(leader);
+        }
+        if (driver.chance(0.01)
+                && run.traits().has(Feature.RESTARTS)
+                && run.traits().has(Feature.READS)) {
+            readTwice(driver.oneOf(NodeSet.list(group)));
         }
         if (driver.chance(past)) {
             recall(leader);

@@ -38,6 +38,9 @@ final class Recovery {
     /** With more messages in transit, they multiply faster than they arrive, and waiting only fills the memory. */
     private static final int STORM = 3_000;
 
+    /** See {@link #isOverloaded}. */
+    private static final int BACKLOG = 16;
+
     private final JudgedRun run;
     private final Referee referee;
     private final Rule rule;
@@ -208,7 +211,7 @@ final class Recovery {
     }
 
     private void ask(int node) {
-        if (rule != CommonRule.IDLE && round % 2 == 1 && NodeSet.has(running, node)) {
+        if (rule != CommonRule.IDLE && round % 2 == 1 && NodeSet.has(running, node) && !isOverloaded()) {
             // Under a leader that stays, the answer to an applied command must not need another command.
             // Only if all have applied it at once, because a client may time out behind a backlog.
             isWaiting = (isWaiting || round <= 5)
@@ -226,6 +229,15 @@ final class Recovery {
             }
             deliver();
         }
+    }
+
+    /** Behind a backlog, clients ask rarely. A leader may send only one entry with each heartbeat. */
+    private boolean isOverloaded() {
+        long waiting = referee.monitor().storedAt(referee.leader()).log().stream()
+                .skip(referee.newest())
+                .filter(entry -> !entry.command().isEmpty())
+                .count();
+        return waiting > BACKLOG && round > 8 && round % 64 != 63;
     }
 
     /** Delivers the messages between some nodes, oldest first, and those that follow from them. */

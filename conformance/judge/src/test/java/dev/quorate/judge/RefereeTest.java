@@ -253,6 +253,24 @@ class RefereeTest {
     }
 
     @Test
+    void aLeaderThatNamesAWrongPreviousEntryIsToBlame() {
+        n1LeadsWith(A);
+        n2Overwrites();
+        sends(2, 1, new AppendEntries(2, 1, 1, List.of(), 0));
+        assertBroken("LogMatching");
+    }
+
+    @Test
+    void aCandidateThatUnderstatesItsLogHasNotMiscounted() {
+        n1LeadsWith(A);
+        asks(1, 2, 0, 0);
+        votes(3, 1, 2);
+        sends(1, 3, new Heartbeat(2, 0));
+        String message = referee.noted().get(0).breach().getMessage();
+        assertTrue(message.startsWith("n1 has asked for votes with"), message);
+    }
+
+    @Test
     void aQuorumOfAnObsoleteConfigurationConfirmsNoRead() {
         aLeaderAndOneFollowerCommit();
         Entry four = Entry.config(1, List.of(1, 2, 3, 4));

@@ -72,7 +72,8 @@ final class Hints {
             sent.forEach(message -> {
                 if (message instanceof Message.AppendEntries m) {
                     lawful.add(fromLog(m, after));
-                    if (!(event instanceof Event.SendAppendEntries)) {
+                    if (!(event instanceof Event.SendAppendEntries beat
+                            && beat.peer().equals(m.to()))) {
                         busy.add(new Link(m.from(), m.to()));
                     }
                 }

@@ -113,6 +113,7 @@ final class RaftMonitor implements Monitor {
         if (message instanceof AppendEntries m) {
             Leader leader = lead(n, m.term());
             shows(leader, m.prevLogIndex() + 1, m.entries());
+            checkPrevious(leader, node(to), m);
             checkCommitted(n, m.leaderCommit());
         } else if (message instanceof Ack m) {
             acknowledge(n, m.term(), m.index());
@@ -138,6 +139,18 @@ final class RaftMonitor implements Monitor {
             checkSnapshot(n, m.lastIndex(), m.lastTerm());
         } else {
             throw new IllegalArgumentException("Raft has no such message");
+        }
+    }
+
+    /** A follower is not to blame if it believes its leader. */
+    private void checkPrevious(Leader leader, Node follower, AppendEntries m) {
+        long index = m.prevLogIndex();
+        if (m.prevLogTerm() > 0
+                && index <= leader.log.length()
+                && !leader.log.has(index, m.prevLogTerm())
+                && follower.log.has(index, m.prevLogTerm())) {
+            notes.accept(RaftRule.LOG_MATCHING.broken(
+                    "n%d sends prevLogTerm %d, but has %s", leader.node, m.prevLogTerm(), leader.log.prefix(index)));
         }
     }
 
@@ -246,10 +259,15 @@ final class RaftMonitor implements Monitor {
 
     /** A vote is lawful if it fits the log that the node really has. The rules cannot go on then, but the earlier breach is to blame. */
     private void stopAfterLapse(Node voter, long term, Position last) {
-        if (voter.lapse.isPresent()
-                && !rules.isUpToDate(last, voter.id, term)
-                && last.reaches(Position.end(voter.log))) {
+        if (rules.isUpToDate(last, voter.id, term) || !last.reaches(Position.end(voter.log))) {
+            return;
+        }
+        if (voter.lapse.isPresent()) {
             throw voter.lapse.get();
+        } else if (voter.log.startsWith(rules.mustHold(voter.id, term))) {
+            throw RaftRule.LOG_MATCHING.broken(
+                    "n%d has kept %s behind %s, and votes by that",
+                    voter.id, voter.log, rules.mustHold(voter.id, term));
         }
     }
 
@@ -285,6 +303,7 @@ final class RaftMonitor implements Monitor {
         if (!rules.isElected(n.id, term, log) && rules.latest(log).isQuorum(promisers::contains)) {
             promisers.forEach(voter -> checkCovers(n, term, log, voter));
         }
+        checkClaim(n, term, log);
         Leader leader = rules.lead(n.id, term, log);
         if (needsOwnVote) {
             // Where a coordinator appoints the leader, only the term must be on disk.
@@ -294,6 +313,17 @@ final class RaftMonitor implements Monitor {
         n.led = Math.max(n.led, term);
         countOwnCopy(n);
         return leader;
+    }
+
+    /** If only its own vote is missing, a candidate has not miscounted. It has named an older log than its own. */
+    private void checkClaim(Node n, long term, Log claimed) {
+        List<Integer> voters = rules.voters(n.id, term, claimed);
+        if (!rules.isElected(n.id, term, claimed)
+                && !Position.end(claimed).reaches(Position.end(n.log))
+                && rules.latest(claimed).isQuorum(voter -> voter == n.id || voters.contains(voter))) {
+            throw RaftRule.ELECTED.broken(
+                    "n%d has asked for votes with a log that ends with %s, but has stored %s", n.id, claimed, n.log);
+        }
     }
 
     /** To choose the wrong log is another mistake than to lack promises, so it has its own message. */

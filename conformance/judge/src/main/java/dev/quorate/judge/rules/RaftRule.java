@@ -17,7 +17,9 @@ public enum RaftRule implements Rule {
             Kind.GUARD, "A membership change begins only after the previous one is committed (thesis, section 4.1)."),
     ESTABLISHED(
             Kind.GUARD, "A leader changes the members only after it has committed an entry (raft-dev, 10 July 2015)."),
-    LOG_MATCHING(Kind.GUARD, "A follower stores each entry at the index where its leader has it (§5.3)."),
+    LOG_MATCHING(
+            Kind.GUARD,
+            "Each entry is sent and stored at its own index, behind the same entries as in its leader's log (§5.3)."),
     ACK_IN_LOG(
             Kind.GUARD, "A node acknowledges an index only if its log is the same as the leader's up to there (§5.3)."),
     KEEPS_ENTRIES(

@@ -98,6 +98,9 @@ public final class Bridge implements StudentNode {
                 "votedFor must be the id of a node, or null");
         if (!seen.equals(node.log)) {
             seen = new ArrayList<>(node.log);
+            check(
+                    seen.stream().allMatch(entry -> entry.term() >= 1),
+                    "the log has an entry of term 0; it begins empty, and only a leader makes entries");
             translated = dev.quorate.core.PersistentList.from(entries(seen));
         }
         boolean isCandidate = node.role == Node.Role.CANDIDATE;
