@@ -123,6 +123,8 @@ public final class LivingCluster<S, E, M> {
         private void step(E event, boolean isOfTimer) {
             S before = state;
             boolean led = leads();
+            Optional<NodeId> followed = status().leader().filter(leader -> !led && !isOfTimer);
+            long term = status().term();
             long committed = status().commitIndex();
             Step<S, M> step = protocol.core().step(before, event);
             state = step.state();
@@ -143,6 +145,9 @@ public final class LivingCluster<S, E, M> {
                 tell(led ? "resigns" : "leads", id, status().term());
                 postponed.forEach(line -> agenda.in(2 * DELAY, () -> make(line)));
                 postponed.clear();
+            }
+            if (status().leader().isEmpty() && status().term() == term) {
+                followed.ifPresent(leader -> tell("abandons", id, leader));
             }
             answer(committed);
         }

@@ -106,9 +106,15 @@ const cables = names.flatMap((one, k) => names.slice(k + 1).map(other => {
         svg("path", {class: "cross", d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`}))};
 }));
 
+/** To kill the leader means the same in another protocol, where another node may lead. */
+function moveAt({name, isUp, leads, term}) {
+    const isLatest = leads && !timeline.view.nodes.some(other => other.leads && other.term > term);
+    return isUp ? `crash ${isLatest ? "leader" : name}` : `restart ${name}`;
+}
+
 const servers = names.map((name, k) => {
     const {x, y} = places.get(name);
-    return clickable({"data-node": name, transform: `translate(${x} ${y})`}, () => `${timeline.view.nodes[k].isUp ? "crash" : "restart"} ${name}`,
+    return clickable({"data-node": name, transform: `translate(${x} ${y})`}, () => moveAt(timeline.view.nodes[k]),
         svg("circle", {class: "ring", r: RADIUS + 5, pathLength: 1, transform: "rotate(-90)"}),
         svg("circle", {class: "body", r: RADIUS}),
         svg("text", {class: "name"}, name),
@@ -138,18 +144,21 @@ function drawView() {
     byId("logs").setAttribute("aria-label", rows.map(({name, log}) => `${name}: ${logInWords(log)}`).join(". "));
     // Zab's messages travel inside those of a connection.
     const messages = timeline.view.flights.map(({message}) => message.message ?? message);
-    packets.replaceChildren(...messages.map(drawPacket));
-    byId("flights").textContent = `On the way: ${[...new Set(messages.map(message => `${nameOf(message)} ${gistOf(message)}`.trim()))].join(", ") || "nothing"}`;
+    packets.replaceChildren(...messages.map(message => drawPacket(message, rows.find(({name}) => name === message.from))));
+    const coming = timeline.moves.length - timeline.made;
+    byId("flights").textContent = `${coming > 0 ? `Replay: ${coming} more move${coming > 1 ? "s" : ""} to come. ` : ""}On the way: ${[...new Set(messages.map(message => `${nameOf(message)} ${gistOf(message)}`.trim()))].join(", ") || "nothing"}`;
     drawNews();
 }
 
-function drawPacket(message) {
+function drawPacket(message, sender) {
     const term = termOfMessage(message);
+    // A new leader of Zab also speaks of the transactions of older epochs.
+    const isZxid = term?.long.startsWith("zxid");
     const carries = !isEmpty(message.entries ?? message.transactions ?? []) || message.transaction || message.command;
     const isAnswer = /Reply$|^(Ack|Promise|Accepted|Refusal)/.test(message.type);
-    const words = message.vote ? message.vote.leader : `${term?.number ?? ""}${markOfVerdict(message)}`;
+    const words = message.vote ? message.vote.leader : `${isZxid ? term.short : term?.number ?? ""}${markOfVerdict(message)}`;
     const [w, h] = words ? [Math.max(18, widthOf(words, 11, 650) + 7), 18] : [10, 10];
-    return svg("g", {class: `packet ${term ? hueOf(term.number) : "plain"}${isAnswer ? " answer" : ""}`},
+    return svg("g", {class: `packet ${term ? hueOf(isZxid ? sender.term : term.number) : "plain"}${isAnswer ? " answer" : ""}`},
         svg("rect", {x: -w / 2, y: -h / 2, width: w, height: h, rx: carries ? 1 : h / 2}), svg("text", {y: 4}, words));
 }
 
@@ -160,6 +169,7 @@ function newsInWords({what, details: [one, other]}) {
     return {
         timeout: `${one} times out, and ${looks}.`,
         leads: `${one} leads in ${term} ${other}.`,
+        abandons: `${one} no longer follows ${other}.`,
         resigns: `${one} steps down.`,
         write: `Alice sends the write ${other} to ${one}.`,
         refused: `${one} refuses a write: too many are open.`,

@@ -93,7 +93,7 @@ class Stage {
     #drawCaption(chosen, quorum) {
         this.caption?.replaceChildren(...[
             chosen.length > 0 && element("strong", {class: chosen.length > 1 && "wrong"}, `Chosen: ${listOf(chosen)}`),
-            quorum && ` A quorum: ${listOf(quorum.members)} ${quorum.deed}.`,
+            quorum && ` ${chosen.length > 0 ? "Just now, a" : "A"} quorum: ${listOf(quorum.members)} ${quorum.deed}.`,
         ].filter(Boolean));
     }
 }

@@ -23,7 +23,7 @@ const markOfVerdict = ({type, granted, success}) => granted === true ? "✓" : (
 /** The shortest label of a message that has a term or the like: "t2✓", or "#3 a". */
 function stampOfMessage(message) {
     const term = termOfMessage(message);
-    return !term ? "" : message.type === "Refusal" ? "✗" : term.short + markOfVerdict(message) + (/^\w$/.test(message.value) ? ` ${message.value}` : "");
+    return !term ? "" : message.type === "Refusal" ? "no" : term.short + markOfVerdict(message) + (/^\w$/.test(message.value) ? ` ${message.value}` : "");
 }
 
 /** The votes that a promise reports. */
@@ -99,7 +99,9 @@ function sentenceOfBeat(trace, first, i) {
             : `${listOf(to)} receive${to.length > 1 ? "" : "s"} ${kinds[0]} from ${listOf(from)}`;
     }
     const copy = trace.requests.find(({asked, isCopy}) => asked === i && isCopy);
-    if (copy) {
+    if (trace.event(i).type === "Lose") {
+        return `${steps.length} messages are lost`;
+    } else if (copy) {
         return `${copy.client} sends ${copy.command} to ${listOf(steps.map((_, k) => trace.event(first + k).node).sort())}`;
     }
     return /^(Send|Push)/.test(trace.event(i).type) && from.length === 1 ? `${from[0]} sends ${listOf(kinds)} to ${listOf(to)}`
