@@ -86,7 +86,8 @@ player.addEventListener("step", ({detail}) => {
     if (!isRestoring) {
         withStorage(storage => storage.setItem(location.pathname, moves && `#step=${trace.last}${moves}`));
     }
-    document.body.classList.toggle("branched", whatIf.inLink !== "");
+    // These controls then stay, because one of them may have the focus.
+    document.body.classList.toggle("branched", whatIf.inLink !== "" || document.body.matches(".branched"));
     draw(step > detail.from && player.first <= detail.from + 1);
 });
 

@@ -49,6 +49,7 @@ class Narrator {
 
     /** Plays the next paragraph. If the current one is not over, goes to its end instead. */
     next() {
+        this.#stopRun();
         const {to, isOwn} = this.#paragraphs[this.#current];
         if (this.isPreview) {
             this.#play(1, this.#paragraphs[1].from, PACE.slowest);
@@ -68,6 +69,7 @@ class Narrator {
         if (this.isPreview) {
             return;
         }
+        this.#stopRun();
         const before = Math.max(0, this.#current - 1);
         if (this.#paragraphs[this.#current].isOwn && player.step > this.#paragraphs[before].to) {
             player.goTo(player.step - 1);
@@ -83,6 +85,13 @@ class Narrator {
             const beats = this.#beats(paragraph);
             const pace = clamp(PACE.whole / beats.length, PACE.fastest, PACE.slowest);
             this.#timer = setTimeout(() => this.#play(paragraph, beats.find(({last}) => last > player.step).last, pace), delay);
+        }
+    }
+
+    /** The steps of a reader's move may still be playing. */
+    #stopRun() {
+        if (playing) {
+            play(false);
         }
     }
 
