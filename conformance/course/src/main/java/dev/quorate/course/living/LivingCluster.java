@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * same run, so the page goes back by playing them again.
  *
  * <p>A move is {@code write}, {@code crash NODE}, {@code restart NODE}, {@code isolate NODE}, {@code cut NODE NODE}, {@code heal
- * NODE NODE} or {@code repair}. A node is one of {@code n1} to {@code n5}, or {@code leader}.
+ * NODE NODE} or {@code repair}. A node is one of {@code n1} to {@code n5}, or {@code leader}. If a node to restart runs, because
+ * another one has led and was killed, that one restarts.
  */
 public final class LivingCluster<S, E, M> {
     private static final long MILLISECOND = 1_000;
@@ -300,7 +301,11 @@ public final class LivingCluster<S, E, M> {
         switch (words.get(0) + "/" + named.size()) {
             case "write/0" -> leader.orElseThrow().write();
             case "crash/1" -> named.get(0).crash();
-            case "restart/1" -> named.get(0).restart();
+            case "restart/1" ->
+                Stream.concat(named.stream(), servers.stream())
+                        .filter(server -> !server.isUp)
+                        .findFirst()
+                        .ifPresent(Server::restart);
             case "isolate/1" -> isolate(named.get(0).id);
             case "cut/2", "heal/2" -> changeLink(words.get(0), named.get(0).id, named.get(1).id);
             case "repair/0" -> {
