@@ -89,7 +89,11 @@ final class Driver {
                 if (rests) {
                     driver.rest();
                 }
-                Recovery.demand(run, driver.ending(ignored, isCold || rests ? 0.8 : 0.25));
+                boolean handsOver = traits.has(Feature.TRANSFERS) && setup.seed() % 11 == 0;
+                if (handsOver) {
+                    driver.beginTransfer();
+                }
+                Recovery.demand(run, driver.ending(ignored, isCold || rests || handsOver ? 0.8 : 0.25));
             } else {
                 Recovery.allow(run);
             }
@@ -111,6 +115,21 @@ final class Driver {
                 episodes.next();
             }
         }
+    }
+
+    /** The faults end in the middle of a transfer, whose target may be on its way out. */
+    private void beginTransfer() {
+        new Episodes(this).commitAmong(NodeSet.all(run.setup().nodes()));
+        int leader = run.referee().leader();
+        int target = anyNode();
+        int sent = run.letters().size();
+        run.execute(Verb.TRANSFER, leader, target);
+        if (run.traits().has(Feature.MEMBERSHIP) && chance(0.2)) {
+            run.execute(Verb.REMOVE, leader, target);
+        }
+        run.inTransit().stream()
+                .filter(letter -> letter.number >= sent && chance(0.7))
+                .forEach(run::deliver);
     }
 
     /** Time passes without faults or clients. */

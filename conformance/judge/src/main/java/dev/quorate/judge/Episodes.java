@@ -323,9 +323,10 @@ final class Episodes {
         begin(NodeSet.all(nodes));
         int before = run.referee().leaders();
         NodeSet.list(group).forEach(node -> timeOut(node, first));
-        int pair = NodeSet.of(driver.anyNode()) | NodeSet.of(driver.anyNode());
+        int winner = driver.anyNode();
+        int pair = NodeSet.of(winner) | NodeSet.of(driver.anyNode());
         lose(letter -> letter.number >= first && !NodeSet.has(pair, letter.sender));
-        int winner = driver.oneOf(NodeSet.list(pair));
+
         Predicate<Letter> asks = letter -> letter.summary instanceof RaftFacts.RequestVote;
         for (int left = 12 * nodes; left > 0 && run.referee().leaders() == before; left--) {
             among(group).stream()

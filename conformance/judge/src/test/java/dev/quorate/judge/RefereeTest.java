@@ -261,6 +261,14 @@ class RefereeTest {
     }
 
     @Test
+    void discardingTheEntireLogLeavesTheSnapshot() {
+        aLeaderAndOneFollowerCommit();
+        stores(2, new StoreSnapshot(1, 1));
+        stores(2, new StoreLog(1, List.of()));
+        assertBroken();
+    }
+
+    @Test
     void aCandidateThatUnderstatesItsLogHasNotMiscounted() {
         n1LeadsWith(A);
         asks(1, 2, 0, 0);

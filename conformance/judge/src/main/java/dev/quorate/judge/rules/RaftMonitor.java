@@ -113,7 +113,7 @@ final class RaftMonitor implements Monitor {
         if (message instanceof AppendEntries m) {
             Leader leader = lead(n, m.term());
             shows(leader, m.prevLogIndex() + 1, m.entries());
-            checkPrevious(leader, node(to), m);
+            checkPrevious(leader, m);
             checkCommitted(n, m.leaderCommit());
         } else if (message instanceof Ack m) {
             acknowledge(n, m.term(), m.index());
@@ -143,12 +143,12 @@ final class RaftMonitor implements Monitor {
     }
 
     /** A follower is not to blame if it believes its leader. */
-    private void checkPrevious(Leader leader, Node follower, AppendEntries m) {
+    private void checkPrevious(Leader leader, AppendEntries m) {
         long index = m.prevLogIndex();
         if (m.prevLogTerm() > 0
+                && index > 0
                 && index <= leader.log.length()
-                && !leader.log.has(index, m.prevLogTerm())
-                && follower.log.has(index, m.prevLogTerm())) {
+                && !leader.log.has(index, m.prevLogTerm())) {
             notes.accept(RaftRule.LOG_MATCHING.broken(
                     "n%d sends prevLogTerm %d, but has %s", leader.node, m.prevLogTerm(), leader.log.prefix(index)));
         }
@@ -319,10 +319,11 @@ final class RaftMonitor implements Monitor {
     private void checkClaim(Node n, long term, Log claimed) {
         List<Integer> voters = rules.voters(n.id, term, claimed);
         if (!rules.isElected(n.id, term, claimed)
-                && !Position.end(claimed).reaches(Position.end(n.log))
+                && !rules.isUpToDate(Position.end(claimed), n.id, term)
                 && rules.latest(claimed).isQuorum(voter -> voter == n.id || voters.contains(voter))) {
             throw RaftRule.ELECTED.broken(
-                    "n%d has asked for votes with a log that ends with %s, but has stored %s", n.id, claimed, n.log);
+                    "n%d has asked for votes with a log that ends with %s, but has stored %s",
+                    n.id, claimed, rules.mustHold(n.id, term));
         }
     }
 

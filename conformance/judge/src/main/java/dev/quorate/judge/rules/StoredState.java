@@ -15,6 +15,8 @@ class StoredState {
     /** The log that a restart would leave. */
     Log disk;
 
+    private long snapshotIndex;
+
     StoredState(Log empty) {
         log = empty;
         disk = empty;
@@ -28,10 +30,10 @@ class StoredState {
             }
             stored = w;
         } else if (write instanceof RaftFacts.StoreLog w) {
-            log = log.replacing(w.index(), w.entries());
+            log = written(w);
             disk = log;
         } else if (write instanceof RaftFacts.BufferLog w) {
-            log = log.replacing(w.index(), w.entries());
+            log = written(w);
         } else if (write instanceof RaftFacts.Flush w) {
             Log flushed = log.prefix(w.index());
             disk = disk.startsWith(flushed) && log.startsWith(disk) ? disk : flushed;
@@ -39,12 +41,19 @@ class StoredState {
             known.filter(one -> one.has(w.lastIndex(), w.lastTerm()))
                     .findFirst()
                     .ifPresent(one -> {
+                        snapshotIndex = w.lastIndex();
                         log = log.onTopOf(one.prefix(w.lastIndex()));
                         disk = disk.onTopOf(one.prefix(w.lastIndex()));
                     });
         } else {
             throw new IllegalArgumentException("Raft has no such write");
         }
+    }
+
+    /** A node may discard its entire log when it has stored a snapshot (Figure 13). That leaves the snapshot. */
+    private Log written(Write.OfEntries w) {
+        long index = Log.checkIndex(w.index());
+        return log.replacing(w.entries().isEmpty() ? Math.max(index, snapshotIndex + 1) : index, w.entries());
     }
 
     /** A write during the start. A snapshot then stands for entries that have never existed. */
