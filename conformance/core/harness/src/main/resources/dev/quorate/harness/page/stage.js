@@ -113,11 +113,12 @@ function keyOfSigns(trace, drawings) {
     const sign = (width, drawing, words) => element("span", {}, svg("svg", {viewBox: `0 0 ${width} 20`, width, "aria-hidden": "true"}, drawing), words);
     const entry = committed => svg("g", {class: `entry ${drawings.some(({log}) => log?.[0]?.term) ? "hue1" : "plain"}${committed ? " committed" : ""}`},
         svg("rect", {class: "slot", x: 1, y: 3, width: 16, height: 14, rx: 3}));
+    const final = trace.meta.spec === "primary-backup" ? "acknowledged" : "committed";
     const logs = drawings.filter(lengthOf);
     const term = trace.steps.flatMap(({sent}) => sent).map(({message}) => termOfMessage(message)).find(each => each?.number);
     return [
         sign(22, marker(3, 14, 16), "changed"),
-        logs.length > 0 && [sign(18, entry(true), "committed"), sign(18, entry(false), "not known to be committed")],
+        logs.length > 0 && [sign(18, entry(true), final), sign(18, entry(false), `not known to be ${final}`)],
         logs.some(({matchIndex}) => matchIndex) && sign(9, svg("path", {class: "match", d: "M1 2h5v16h-5"}), "confirmed to the latest leader ★"),
         term && element("span", {}, `${term.short} = ${term.long}`),
         trace.states.some((_, i) => mappings(trace.scene(i)?.timers).length > 0) && sign(18, drawTimer(9, 10, 65), "election timer"),
