@@ -85,7 +85,7 @@ final class Run<S, E, M, G> {
             Cluster<S, E, M, G> after = cluster.after(next.get());
             boolean changes = !after.states().equals(cluster.states());
             if (changes && next.get() instanceof AtNode<E, M> step && isRepeated(step)) {
-                return "It has stopped, because the same timer keeps expiring at " + step.node() + "." + situation();
+                return "It pauses here, because a timer of " + step.node() + " would go on expiring." + situation();
             }
             add(after, changes);
             if (after.violated().isPresent()) {
@@ -154,12 +154,16 @@ final class Run<S, E, M, G> {
 
     private String situation() {
         String late = cluster.transit().late().isEmpty() ? "" : " A late message waits until you deliver it.";
-        if (running().stream().noneMatch(this::reachesMajority)) {
-            return " No node can reach a majority." + late;
+        String spec = cluster.world().binding().spec();
+        // The other protocols have no elections, or not all of their nodes vote.
+        if (!hasLog || spec.equals("primary-backup")) {
+            return late;
         }
-        return (hasLog
-                        ? leader().map(node -> " " + node + " leads.").orElse(" No node has taken over as the leader.")
-                        : "")
+        // Raft's voters may have changed.
+        boolean lacksMajority =
+                !spec.equals("raft-complete") && running().stream().noneMatch(this::reachesMajority);
+        return leader().map(node -> " " + node + " leads.")
+                        .orElse(lacksMajority ? " No node can reach a majority." : "")
                 + late;
     }
 }

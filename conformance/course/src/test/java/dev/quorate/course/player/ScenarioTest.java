@@ -2,6 +2,7 @@ package dev.quorate.course.player;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,6 +93,14 @@ class ScenarioTest {
         Scenario<?, ?, ?, ?> scenario = Scenario.of(Committed.trace(name));
         scenario.follow(link);
         assertEndsWith(" leads.", scenario.take("run"));
+    }
+
+    @Test
+    void aPrimaryThatWaitsIsNotCalledMissing() {
+        Scenario<?, ?, ?, ?> scenario = Scenario.afresh("primary-backup", 3);
+        scenario.follow("1;crash n2;crash n3;propose n1 a");
+        String reason = scenario.take("run");
+        assertFalse(reason.contains("lead") || reason.contains("majority"), reason);
     }
 
     @Test
