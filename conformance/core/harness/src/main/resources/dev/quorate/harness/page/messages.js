@@ -71,8 +71,10 @@ class Messages {
         mark.letters = letters;
         this.marks.append(mark);
         if (this.moves && kind !== "waiting") {
-            mark.animate([{transform: moved(line(0), "px"), opacity: 0.2}, {transform: moved(box, "px"), opacity: 1}],
-                {duration: 340, delay: kind === "sent" ? 160 : 0, fill: "backwards", easing: "cubic-bezier(.3, .1, .2, 1)"});
+            const frame = (place, opacity, offset) => ({transform: moved(place, "px"), opacity, offset});
+            // A message arrives from where it has waited, and its label then stays on the wire. Answers leave after that.
+            mark.animate(kind === "sent" ? [frame(line(0), 0, 0), frame(line(0), 0, 0.45), frame(line(0), 1, 0.5), frame(box, 1, 1)]
+                : [frame(line(REST.sent), 1, 0), frame(line(1), 1, 0.45), frame(line(1), 0, 0.6), frame(box, 0, 0.8), frame(box, 1, 1)], 520);
         }
     }
 
