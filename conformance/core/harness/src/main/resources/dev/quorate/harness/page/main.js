@@ -114,7 +114,7 @@ function draw(moves = false) {
         otherStage.draw(other, shown, Math.max(0, shown - 1), animated && step <= other.last);
     }
     lanes.draw(trace, step);
-    valuesPanel.draw(trace, step, filter, other);
+    valuesPanel.draw(trace, step, filter, other, player.first);
     codePanel.draw(trace, step, sources[trace.meta.spec]);
 }
 

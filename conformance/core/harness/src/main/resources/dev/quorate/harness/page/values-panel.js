@@ -6,9 +6,10 @@ class ValuesPanel {
         this.table = table;
     }
 
-    draw(trace, i, filter, other) {
+    /** @param first the first of the steps that are shown together */
+    draw(trace, i, filter, other, first) {
         const rows = other ? between(trace, other, i, filter)
-            : filter.onlyChanges && i > 0 ? changes(trace, i, filter)
+            : filter.onlyChanges && i > 0 ? trace.steps.slice(first, i + 1).flatMap((_, k) => changes(trace, first + k, filter))
             : allValues(trace, i, filter);
         byId("values-title").textContent = other ? "What differs" : filter.onlyChanges && i > 0 ? "What changes" : "All values";
         this.table.replaceChildren(...rows.map(({place, content, changed}) => element("tr", {class: changed && "changed"},
