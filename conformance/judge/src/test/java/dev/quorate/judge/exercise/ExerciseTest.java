@@ -60,8 +60,9 @@ class ExerciseTest {
         Run run = Run.of("exercise", folder.toString());
         run.assertEnds(1, "No node ever becomes the leader.");
         String page = Files.readString(Repository.ROOT.resolve("specs/raft/EXERCISE.md"));
-        assertTrue(
-                page.contains(run.text().replace(folder.toString(), "my-raft").indent(4)), run.text());
+        // A slow machine also prints its progress.
+        String result = run.text().replaceAll("(?m)^  1 elections .*\n", "");
+        assertTrue(page.contains(result.replace(folder.toString(), "my-raft").indent(4)), run.text());
     }
 
     @Test
