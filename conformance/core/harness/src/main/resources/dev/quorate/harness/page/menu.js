@@ -206,8 +206,8 @@ class Moves {
         const line = () => `propose ${node} ${input.value}`;
         const send = () => input.reportValidity() && this.#take(line());
         const input = element("input", {
-            value: unusedCommand(), size: 4, maxlength: 12, pattern: "[A-Za-z][A-Za-z0-9]*", required: true,
-            "aria-label": "The client’s command", title: "Letters and digits, beginning with a letter",
+            value: unusedCommand(), size: 4, maxlength: 12, pattern: "(?!None$|NoOp$)[A-Za-z][A-Za-z0-9]*", required: true,
+            "aria-label": "The client’s command", title: "Letters and digits, beginning with a letter. None and NoOp are reserved",
             oninput: () => button.setAttribute("data-line", line()),
             onkeydown: event => {
                 if (event.key === "Enter") {
