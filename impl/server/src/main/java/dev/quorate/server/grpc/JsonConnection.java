@@ -121,6 +121,9 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             @Override
             protected void aggregate(FullHttpMessage request, HttpContent part) throws Exception {
                 if (!incomplete.add(Math.max(MIN_PART_BYTES, part.content().readableBytes()))) {
+                    // The end of the connection would free it only after the round, when a whole herd has failed.
+                    releaseCurrentMessage();
+                    incomplete.clear();
                     throw new IOException("the open requests take too much memory");
                 }
                 super.aggregate(request, part);
