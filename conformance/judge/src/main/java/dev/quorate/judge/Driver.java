@@ -83,6 +83,9 @@ final class Driver {
             boolean isCold = setup.seed() % 25 == 0;
             boolean rests = setup.seed() % 19 == 0;
             if (!isCold) {
+                if (traits.has(Feature.READS) && setup.seed() % 13 == 0) {
+                    new Episodes(driver).readBehind();
+                }
                 driver.causeFaults(steps);
             }
             if (!ignored.contains(CommonRule.PROGRESS) && run.referee().isMonitoring()) {

@@ -365,6 +365,30 @@ final class Episodes {
         }
     }
 
+    /** A follower misses a command, and is then asked for a read. The leader's entries or snapshot reach it last. */
+    void readBehind() {
+        int all = NodeSet.all(nodes);
+        commitAmong(all);
+        int follower = driver.oneOf(NodeSet.list(all & ~NodeSet.of(run.referee().leader())));
+        commitAmong(all & ~NodeSet.of(follower));
+        int leader = run.referee().leader();
+        if (run.traits().has(Feature.SNAPSHOTS) && driver.chance(0.7)) {
+            run.execute(Verb.SNAPSHOT, leader, 0);
+        }
+        begin(all);
+        run.request(Verb.READ, follower);
+        for (int left = 12 * nodes; left > 0; left--) {
+            among(all).stream()
+                    .filter(letter -> letter.receiver != follower || !(letter.summary instanceof Summary.FromLeader))
+                    .findFirst()
+                    .ifPresent(driver::deliver);
+        }
+        for (int beats = 0; beats < 3; beats++) {
+            exchange(ALL_MESSAGES, () -> false);
+            driver.tick(leader);
+        }
+    }
+
     /** A leader gets requests, and talks to the group. Returns the leader after that. */
     private int work(int leader) {
         int before = run.referee().leaders();

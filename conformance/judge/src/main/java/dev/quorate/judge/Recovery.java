@@ -251,7 +251,6 @@ final class Recovery {
 
     /** As long as a leader gets on with repairing a log, no time passes. */
     private void deliver() {
-
         deliver(
                 run,
                 this::arrives,

@@ -55,8 +55,9 @@ final class Referee {
      * A read, with the step in which it began and the index that it must see.
      *
      * @param obsolete how many of the committed configurations were replaced by then
+     * @param terms the term that each node had stored by then
      */
-    private record Read(int step, long visible, int obsolete) {}
+    private record Read(int step, long visible, int obsolete, List<Long> terms) {}
 
     private final Traits traits;
     private Monitor monitor;
@@ -166,7 +167,10 @@ final class Referee {
 
     private void beginRead(int number, int step) {
         int obsolete = committedConfigs.size() - 1;
-        reads.putIfAbsent(number, new Read(step, harms.visible(traits.has(Traits.Feature.REPLIES)), obsolete));
+        List<Long> terms = IntStream.rangeClosed(1, nodes)
+                .mapToObj(node -> trusting.storedAt(node).term())
+                .toList();
+        reads.putIfAbsent(number, new Read(step, harms.visible(traits.has(Traits.Feature.REPLIES)), obsolete, terms));
     }
 
     /**
@@ -329,20 +333,35 @@ final class Referee {
         }
     }
 
-    /** If the nodes that it has not heard from are a quorum, they may have chosen a leader and committed more. */
+    /**
+     * If the nodes that it has not heard from are a quorum, they may have chosen a leader and committed more. So may
+     * nodes that had left a leader's term: their answers are refusals, whatever that leader makes of them.
+     */
     private void checkQuorum(int node, Fact.Answered answer, int[] clock) {
-        int began = read(answer).step();
-        IntPredicate isSilent = other -> other >= clock.length || clock[other] < began;
-        if (began > 0
-                && committedConfigs.stream()
-                        .skip(read(answer).obsolete())
-                        .allMatch(config -> config.isQuorum(isSilent))) {
-            List<Integer> silent =
-                    IntStream.range(1, clock.length).filter(isSilent).boxed().toList();
+        Read read = read(answer);
+        if (read.step() == 0) {
+            return;
+        }
+        IntPredicate isSilent = other -> other >= clock.length || clock[other] < read.step();
+        IntPredicate hadLeft = other -> read.terms().get(other - 1) > latestTerm;
+        if (mayHaveElected(isSilent, read)) {
             note(CommonRule.READ_QUORUM.broken(
                     "n%d answers r%d, but has heard nothing that %s did after the read began",
-                    node, answer.read(), Entry.names(silent)));
+                    node, answer.read(), names(isSilent)));
+        } else if (node == leader() && !hadLeft.test(node) && mayHaveElected(isSilent.or(hadLeft), read)) {
+            note(CommonRule.READ_QUORUM.broken(
+                    "n%d answers r%d as the leader of term %d, but %s had a later term when the read began",
+                    node, answer.read(), latestTerm, names(hadLeft)));
         }
+    }
+
+    private boolean mayHaveElected(IntPredicate voters, Read read) {
+        return committedConfigs.stream().skip(read.obsolete()).allMatch(config -> config.isQuorum(voters));
+    }
+
+    private String names(IntPredicate isNamed) {
+        return Entry.names(
+                IntStream.rangeClosed(1, nodes).filter(isNamed).boxed().toList());
     }
 
     private Read read(Fact.Answered answer) {

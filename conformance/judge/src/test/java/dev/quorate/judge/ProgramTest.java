@@ -183,15 +183,23 @@ class ProgramTest {
                         .what());
     }
 
-    @Test
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"RefusalConfirmsRead, ReadQuorum", "ReadsBeforeItLoads, FreshReads"})
+    void aWrongReadIsFound(String name, String rule) {
+        assertEquals(rule, judgeVariant(name, 200_000).causes().get(0).rule().title());
+    }
+
     @Tag("full")
-    void thePreVoteOfThoseBugsIsNotToBlame() {
-        Judgement judgement = judgeVariant("PreVoting", 300_000);
+    @ParameterizedTest
+    @ValueSource(strings = {"PreVoting", "GroupCommit", "ReadsAtFollowers"})
+    void aCorrectVariantPasses(String name) {
+        Judgement judgement = judgeVariant(name, 300_000);
         assertEquals(Status.OK, judgement.status(), judgement.toString());
     }
 
     private Judgement judgeVariant(String name, int steps) {
-        return judge(steps, "python3", "src/test/resources/progress_bugs.py", EXAMPLE.toString(), name);
+        return judge(steps, "python3", "src/test/resources/variants.py", EXAMPLE.toString(), name);
     }
 
     @Tag("long")

@@ -1,13 +1,13 @@
-"""Runs raft.py with a mistake that stops its progress: python3 progress_bugs.py RAFT.PY CLASS
+"""Runs raft.py with another design, or with a mistake: python3 variants.py RAFT.PY CLASS
 
-Each mistake follows a public report, as far as so small a Raft allows. "After" marks those that
-have the report's symptom, but a simpler or guessed cause.
+The mistakes that stop its progress follow public reports, as far as so small a Raft allows. "After"
+marks those that have the report's symptom, but a simpler or guessed cause.
 """
 import runpy
 import sys
 
 main = runpy.run_path(sys.argv[1])["main"]
-Node = main.__globals__["Node"]
+Node, handle = main.__globals__["Node"], main.__globals__["handle"]
 
 
 class PreVoting(Node):
@@ -211,5 +211,167 @@ class IdleLeaderNeedsAll(Node):
         super().tick()
 
 
+class GroupCommit(Node):
+    """Correct. It flushes its log only now and then. Until then, its votes and answers wait."""
+
+    flushed = ({"term": 0},)
+
+    def restart(self):
+        super().restart()
+        self.log, self.held = list(self.flushed), []
+
+    def report(self, kind, **fields):
+        if kind in ("RequestVote", "Vote", "Ack") and (self.held or self.log != list(self.flushed)):
+            self.held.append({"type": kind, **fields})
+        else:
+            super().report("BufferLog" if kind == "StoreLog" else kind, **fields)
+
+    def flush(self):
+        self.flushed = tuple(self.log)
+        self.report("Flush", index=self.last_index())
+        self.facts += self.held
+        self.held = []
+
+    def tick(self):
+        self.flush()
+        super().tick()
+
+    def on_ack(self, follower, m):
+        self.flush()
+        super().on_ack(follower, m)
+
+
+class RefusalConfirmsRead(Node):
+    """A leader counts an answer for its reads before it looks at the term."""
+
+    def deliver(self, sender, m):
+        if m["type"] == "AppendEntries" and m["term"] < self.term:
+            self.send("Other", sender, text="Outdated", round=m["round"], request=m["term"])
+            return
+        if m.get("request") == self.term and self.role == "leader":
+            self.confirmed[sender] = max(self.confirmed[sender], m["round"])
+            self.answer_reads()
+        super().deliver(sender, m)
+
+
+class ReadsAtFollowers(Node):
+    """Correct. A follower asks for its leader's commit index, and answers a read when it has applied
+    that (thesis, §6.4). It loads a received snapshot only at its next tick."""
+
+    features = ["snapshots"]
+    compacted = 0  # the log stays in memory, but these entries count as gone
+
+    def restart(self):
+        super().restart()
+        self.leader, self.asked, self.due = 0, {}, []
+        self.commit = self.compacted
+        self.load()
+
+    def snapshot(self):
+        if self.applied > self.compacted:
+            self.compact(self.applied)
+
+    def compact(self, index):
+        self.compacted = index
+        self.report("StoreSnapshot", lastIndex=index, lastTerm=self.log[index]["term"])
+
+    def load(self):
+        self.applied = self.compacted
+        self.last_command = max([0] + [i for i in range(self.applied + 1) if "command" in self.log[i]])
+        self.report("Restored", index=self.last_command)
+
+    def catch_up(self):
+        if self.applied < self.compacted:
+            self.load()
+            self.commit_up_to(self.commit)
+
+    def tick(self):
+        self.catch_up()
+        super().tick()
+
+    def commit_up_to(self, index):
+        self.commit = max(self.commit, index)
+        while self.compacted <= self.applied < self.commit:
+            self.applied += 1
+            if "command" in self.log[self.applied]:
+                self.apply(self.applied, self.log[self.applied]["command"])
+        for due in [due for due in self.due if due[0] <= self.applied]:
+            self.due.remove(due)
+            super().report("Answered", read=due[1], index=self.last_command)
+
+    def replicate(self, peer):
+        if self.next[peer] > self.compacted:
+            super().replicate(peer)
+        else:
+            self.send("InstallSnapshot", peer, lastIndex=self.compacted, round=self.round,
+                      lastTerm=self.log[self.compacted]["term"], state=self.log[:self.compacted + 1])
+
+    def on_snapshot(self, leader, m):
+        self.role, self.leader, last = "follower", leader, m["lastIndex"]
+        self.reset_timer()
+        if last > self.commit:
+            fits = self.log[:last + 1] == m["state"]
+            self.log = self.log if fits else list(m["state"])
+            self.compact(last)
+            if not fits:
+                self.store_log(last + 1, [])
+            self.commit_up_to(last)
+        self.send("Ack", leader, index=last, round=m["round"])
+
+    def on_append_entries(self, leader, m):
+        self.leader = leader
+        super().on_append_entries(leader, m)
+
+    def read(self, read):
+        if self.role == "leader":
+            super().read(read)
+        elif self.leader:
+            self.send("Other", self.leader, text="Read", read=read)
+
+    def report(self, kind, **fields):
+        """The leader has confirmed a read, which may be a follower's."""
+        if kind != "Answered":
+            super().report(kind, **fields)
+        elif fields["read"] in self.asked:
+            self.send("Other", self.asked[fields["read"]], text="ReadIndex", read=fields["read"], index=self.commit)
+        else:
+            self.wait(self.commit, fields["read"])
+
+    def wait(self, index, read):
+        self.due.append((index, read))
+        self.commit_up_to(self.commit)
+
+    def deliver(self, sender, m):
+        super().deliver(sender, m)
+        if m["type"] == "InstallSnapshot" and m["term"] == self.term:
+            self.on_snapshot(sender, m)
+        elif m.get("text") == "Read":
+            self.asked[m["read"]] = sender
+            super().read(m["read"])
+        elif m.get("text") == "ReadIndex":
+            self.wait(m["index"], m["read"])
+
+
+class ReadsBeforeItLoads(ReadsAtFollowers):
+    """A follower answers its waiting reads when it gets a snapshot, and only then loads that."""
+
+    def on_snapshot(self, leader, m):
+        for index, read in self.due:
+            if index <= m["lastIndex"]:
+                self.facts.append({"type": "Answered", "read": read, "index": self.last_command})
+        super().on_snapshot(leader, m)
+        self.catch_up()
+
+
+def handle_more(nodes, request):
+    if request["do"] == "snapshot":
+        nodes[request["node"]].snapshot()
+    answer = handle(nodes, request)
+    if request["do"] == "hello":
+        answer["features"] += getattr(globals()[sys.argv[2]], "features", [])
+    return answer
+
+
+main.__globals__["handle"] = handle_more
 main.__globals__["Node"] = globals()[sys.argv[2]]
 main()
