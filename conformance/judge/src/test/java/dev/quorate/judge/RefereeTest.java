@@ -279,6 +279,34 @@ class RefereeTest {
     }
 
     @Test
+    void anEntryThatComesBackToItsFormerLeaderDoesNotSpoilAWaitingVote() {
+        n1LeadsWith();
+        stores(1, new BufferLog(1, List.of(A)));
+        acknowledges(2, 1, A);
+        referee.expect(new Event(Verb.RESTART, 1, 0), 2);
+        asks(3, 2, 0, 0);
+        stores(1, new StoreTerm(2, 3));
+        asks(2, 3, 1, 1);
+        votes(3, 2, 3);
+        sends(2, 1, new AppendEntries(3, 0, 0, List.of(A), 0));
+        stores(1, new StoreTerm(3, 0));
+        stores(1, new StoreLog(1, List.of(A)));
+        sends(1, 3, new Vote(2));
+        assertBroken();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, ReadQuorum", "false, ''"})
+    void aNodeThatHadLeftTheTermConfirmsNoRead(boolean hadLeft, String broken) {
+        aLeaderAndOneFollowerCommit();
+        stores(2, new StoreTerm(hadLeft ? 2 : 1, 1));
+        referee.expect(new Event(Verb.READ, 1, 3), 9);
+        stores(2, new StoreTerm(3, 0));
+        referee.saw(1, new Fact.Answered(3, 1), new int[] {0, 11, 10, 0, 0, 0});
+        assertBroken(broken.lines().toArray(String[]::new));
+    }
+
+    @Test
     void aQuorumOfAnObsoleteConfigurationConfirmsNoRead() {
         aLeaderAndOneFollowerCommit();
         Entry four = Entry.config(1, List.of(1, 2, 3, 4));

@@ -62,6 +62,9 @@ final class RaftMonitor implements Monitor {
 
         long followed;
 
+        /** Whether it has acted as a leader since its last start. */
+        boolean hasLedSinceStart;
+
         Node(int id, Log empty) {
             super(empty);
             this.id = id;
@@ -238,6 +241,7 @@ final class RaftMonitor implements Monitor {
     public void restarted(int node) {
         node(node).log = node(node).disk;
         node(node).hasRestartedSince = true;
+        node(node).hasLedSinceStart = false;
     }
 
     // Elections
@@ -290,6 +294,7 @@ final class RaftMonitor implements Monitor {
     /** Node n acts as the leader of a term. */
     private Leader lead(Node n, long term) {
         Leader known = rules.leaders.get(checkTerm(term));
+        n.hasLedSinceStart = true;
         if (known != null && known.node == n.id) {
             return known;
         }
@@ -460,8 +465,9 @@ final class RaftMonitor implements Monitor {
         }
     }
 
+    /** A restart can cost a leader its own entries. If a successor sends them back, that is no copy for the old term. */
     private void countOwnCopy(Node n) {
-        Leader leader = n.led >= n.given.term() ? rules.leaders.get(n.led) : null;
+        Leader leader = n.hasLedSinceStart && n.led >= n.given.term() ? rules.leaders.get(n.led) : null;
         if (leader != null) {
             rules.acknowledge(n.id, leader, n.disk.shared(leader.log).length());
             commit(leader);
