@@ -150,21 +150,12 @@ class ProgramTest {
                 "TimeoutIsDrawnOnce",
                 "DeposedLeaderHasNoTimer",
                 "LostMessagesFillTheWindow",
+                "CandidateIgnoresPreVotes",
                 "WaitsForAllAtFirst",
                 "IdleLeaderNeedsAll"
             })
     void theDefaultSearchFindsABugOfProgress(String name) {
-        assertStalls(judgeVariant(name, (int) Judge.DEFAULT_STEPS));
-    }
-
-    /** The default search misses this one with the default seed. */
-    @Test
-    @Tag("full")
-    void aLongerSearchFindsTheRarestBugOfProgress() {
-        assertStalls(judgeVariant("CandidateIgnoresPreVotes", 3 * (int) Judge.DEFAULT_STEPS));
-    }
-
-    private static void assertStalls(Judgement judgement) {
+        Judgement judgement = judgeVariant(name, (int) Judge.DEFAULT_STEPS);
         assertEquals(
                 List.of(Rule.Kind.PROGRESS),
                 judgement.causes().stream().map(cause -> cause.rule().kind()).toList(),
