@@ -24,8 +24,11 @@ import java.util.stream.Stream;
  * same run, so the page goes back by playing them again.
  *
  * <p>A move is {@code write}, {@code crash NODE}, {@code restart NODE}, {@code isolate NODE}, {@code cut NODE NODE}, {@code heal
- * NODE NODE} or {@code repair}. A node is one of {@code n1} to {@code n5}, or {@code leader}. If a node to restart runs, because
- * another one has led and was killed, that one restarts.
+ * NODE NODE} or {@code repair}. A node is one of {@code n1} to {@code n5}, or {@code leader}.
+ *
+ * <p>Each protocol may elect other leaders, so {@code crash leader} may hit other nodes. The same moves must still leave the same
+ * number of nodes running. So if the node to crash is down, a follower crashes; and if the node to restart runs, another one
+ * restarts.
  */
 public final class LivingCluster<S, E, M> {
     private static final long MILLISECOND = 1_000;
@@ -180,13 +183,11 @@ public final class LivingCluster<S, E, M> {
 
         /** The node loses its memory at once, so that the picture shows only its disk. */
         void crash() {
-            if (isUp) {
-                isUp = false;
-                timers.stopAll();
-                state = protocol.core().step(state, protocol.log().restart(id)).state();
-                tell("crash", id);
-                answer(0);
-            }
+            isUp = false;
+            timers.stopAll();
+            state = protocol.core().step(state, protocol.log().restart(id)).state();
+            tell("crash", id);
+            answer(0);
         }
 
         void restart() {
@@ -300,7 +301,11 @@ public final class LivingCluster<S, E, M> {
                 .toList();
         switch (words.get(0) + "/" + named.size()) {
             case "write/0" -> leader.orElseThrow().write();
-            case "crash/1" -> named.get(0).crash();
+            case "crash/1" ->
+                Stream.concat(named.stream(), servers.stream().filter(server -> !server.leads()))
+                        .filter(server -> server.isUp)
+                        .findFirst()
+                        .ifPresent(Server::crash);
             case "restart/1" ->
                 Stream.concat(named.stream(), servers.stream())
                         .filter(server -> !server.isUp)

@@ -47,6 +47,19 @@ class LivingClusterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void threeKillsStopEachProtocolWhicheverNodesHaveLed(String protocol) {
+        for (String node : List.of("n1", "n2", "n3", "n4")) {
+            LivingCluster<?, ?, ?> cluster = LivingCluster.of(protocol);
+            for (String victim : List.of("leader", "leader", node)) {
+                assertEquals("committed", write(cluster));
+                cluster.move("crash " + victim);
+            }
+            assertEquals("leaderless", write(cluster), node);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void equalMovesGiveEqualRunsAtAnySpeedAndARepairedClusterWorks(String protocol) {
         LivingCluster<?, ?, ?> slow = LivingCluster.of(protocol);
         LivingCluster<?, ?, ?> fast = LivingCluster.of(protocol);
