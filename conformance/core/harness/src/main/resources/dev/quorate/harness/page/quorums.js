@@ -50,7 +50,7 @@ class Quorums {
             : {name: "chosen", of: slot => ({words: this.chosen(i, slot).join(", ") || undefined, isQuorum: true, isWrong: this.chosen(i, slot).length > 1})};
     }
 
-    /** The latest quorum that has formed after the state `since`: its `members`, and their `deed` in words. */
+    /** The latest quorum that has formed after the state `since`: its `members`, their `deed` in words, and perhaps a `warning`. */
     formed(i, since) {
         const old = this.#all(since).map(({deed}) => deed);
         return this.#all(i).findLast(({deed}) => !old.includes(deed));
@@ -62,11 +62,17 @@ class Quorums {
         const shared = [...new Set(deeds.flat().filter(Boolean))].map(deed => ({deed, members: this.#voters.filter((_, k) => deeds[k].includes(deed))}));
         const rows = this.#voters.map(name => rowOf(trace, i, name));
         const confirmed = rows.filter(({leads, matchIndex}) => leads && matchIndex).flatMap(leader => Array.from({length: lengthOf(leader)}, (_, k) =>
-            ({deed: `have confirmed index ${k + 1} in term ${leader.term}`, members: holdersOf(rows, leader, k + 1)})));
+            ({deed: `have confirmed index ${k + 1} in term ${leader.term}`, members: holdersOf(rows, leader, k + 1), warning: warningOf(leader, k + 1)})));
         const voted = this.#decisions.filter(({step}) => step <= i).map(({slot, ballot, value, members}) =>
             ({deed: `have voted for ${value} in ballot ${ballot}${slot ? `, slot ${slot}` : ""}`, members}));
         return [...shared, ...confirmed, ...voted].filter(({members}) => 2 * members.length > this.#voters.length);
     }
+}
+
+/** Raft's commit rule: a quorum does not commit an entry of an earlier term. */
+function warningOf(leader, index) {
+    const {term, committed} = entryAt(leader, index) ?? {committed: true};
+    return !committed && term.number < leader.term && `That does not commit an entry of ${term.long}.`;
 }
 
 /** The votes that an acceptor holds. A single decision has the slot 0. */

@@ -94,6 +94,7 @@ class Stage {
         this.caption?.replaceChildren(...[
             chosen.length > 0 && element("strong", {class: chosen.length > 1 && "wrong"}, `Chosen: ${listOf(chosen)}`),
             quorum && ` ${chosen.length > 0 ? "Just now, a" : "A"} quorum: ${listOf(quorum.members)} ${quorum.deed}.`,
+            quorum?.warning && element("span", {class: "warning"}, ` ${quorum.warning}`),
         ].filter(Boolean));
     }
 }
