@@ -27,6 +27,19 @@ traces.flatMap(itf => {
             && letters.every(letter => copies(letters, letter) === copies(real, letter));
         check(isSame(drawn(".message.received"), arrivals), "other messages arrive");
         check(isSame(drawn(".message:is(.sent, .waiting)"), after), "other messages are on their way");
+        const gone = steps.filter(k => trace.event(k).type === "Lose").map(k => states[k].scene.lost.filter(({message, to}) => message.from !== to));
+        gone.flat().forEach(letter => check(copies(lost, letter) > 0, `${letter.message.type} is lost without a cross`));
+        all(".message:is(.received, .sent, .waiting)").filter(mark => mark.querySelector("text")).forEach(mark => checkLabel(mark, check));
+    }
+
+    function checkLabel(mark, check) {
+        const label = [...mark.querySelectorAll("text")].map(({textContent}) => textContent).join(" ");
+        const {type, term, ballot, epoch, granted, success} = mark.letters[0].message;
+        const number = term ?? ballot ?? epoch;
+        // The shortest label of a Refusal is only "no".
+        check(number === undefined || label === "no" || /\d+/.exec(label)?.[0] === String(number), `${type} has the label "${label}"`);
+        const wrong = {true: /\bno\)|✗/, false: /yes|✓/}[granted ?? success];
+        check(!wrong?.test(label), `${type} has the verdict "${label}"`);
     }
 
     function checkClients(i, check) {
@@ -43,13 +56,24 @@ traces.flatMap(itf => {
         }
     }
 
+    /** The titles of a node's entries, for Raft and Zab. */
+    function logIn({log, commitIndex, history, lastCommitted}) {
+        const title = (command, term, isCommitted) => `${command}, ${term}, ${isCommitted ? "" : "not known to be "}committed`;
+        return trace.meta.spec === "raft" ? log.map(({command, term}, k) => title(command, `term ${term}`, k < commitIndex))
+            : (history?.transactions ?? history)?.map(({command, zxid}, k) => title(command, `zxid ${zxid.epoch}:${zxid.counter}`, k < lastCommitted));
+    }
+
     function checkLogs(i, check) {
+        const leader = all("[data-log]").find(row => row.querySelector(".name").textContent.endsWith("★"));
         for (const row of all("[data-log]")) {
-            const {log, commitIndex} = at(states[i].nodes, row.dataset.log);
+            const name = row.dataset.log;
             const drawn = [...row.querySelectorAll(".entry")].map(entry => entry.querySelector("title").textContent);
-            const real = trace.meta.spec !== "raft" ? drawn
-                : log.map(({command, term}, k) => `${command}, term ${term}, ${k < commitIndex ? "" : "not known to be "}committed`);
-            check(same(drawn, real), `${row.dataset.log} has another log`);
+            const real = logIn(at(states[i].nodes, name));
+            check(!real || same(drawn, real), `${name} has another log`);
+            const {matchIndex, leading} = leader ? at(states[i].nodes, leader.dataset.log) : {};
+            check(row.querySelector(".matched")?.textContent === at(matchIndex ?? leading?.matchIndex, name)?.toString(), `${name} has another matchIndex`);
+            check(trace.meta.spec !== "multi-paxos" || row.querySelectorAll(".committed").length <= all(".grid .tag").length,
+                `${name} has committed more slots than are chosen`);
         }
         all(".grid .tag").forEach(({textContent}) => check(!textContent.includes(","), `Chosen in one slot: ${textContent}`, ""));
     }
@@ -71,6 +95,9 @@ traces.flatMap(itf => {
             const learned = mappings(states[i].nodes).map(([, node]) => node.learner?.learned).filter(value => !isNone(value));
             check(learned.every(value => chosen?.includes(value)), "a value is learned, but not marked as chosen");
             check(!chosen?.includes(" and "), chosen, "");
+            const members = all(".tag").filter(tag => !tag.closest(".grid")).length;
+            const acceptors = trace.nodes.filter(name => /^a\d/.test(name)).length;
+            check(members === 0 || 2 * members > (acceptors || trace.nodes.length), "a minority is marked as a quorum");
         }
     }
     return [...found].map(what => `${trace.meta.name.replace(/.*\/|\.txt/g, "")}: ${what}`);
