@@ -105,7 +105,7 @@ function sentenceOfBeat(trace, first, i) {
         return `${copy.client} sends ${copy.command} to ${listOf(steps.map((_, k) => trace.event(first + k).node).sort())}`;
     }
     return /^(Send|Push)/.test(trace.event(i).type) && from.length === 1 ? `${from[0]} sends ${listOf(kinds)} to ${listOf(to)}`
-        : `${sentence(trace, i)}, after ${i - first} similar step${i - first > 1 ? "s" : ""}`;
+        : `${sentence(trace, i)} (the last of ${i - first + 1} steps)`;
 }
 
 function plainly(event) {
