@@ -2,6 +2,7 @@ package dev.quorate.course.player;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.harness.binding.ChannelRules;
 import dev.quorate.harness.binding.Choice;
 import dev.quorate.harness.binding.Choice.AtNode;
 import dev.quorate.harness.binding.ClientService;
@@ -133,17 +134,33 @@ final class Run<S, E, M, G> {
                 .orElseGet(() -> running().stream().anyMatch(this::reachesMajority));
     }
 
-    /** A node that takes requests for the log, and can reach a majority. */
+    /** A node that takes requests for the log, and can reach a majority that has not hung up. */
     private Optional<NodeId> leader() {
         return running().stream()
-                .filter(this::reachesMajority)
+                .filter(node -> isMajority(cluster.reached(node).stream()
+                        .filter(other -> !hasHungUp(other))
+                        .count()))
                 .filter(node -> cluster.hasEffect(
                         new AtNode<>(node, cluster.world().binding().request(node, new Command("any")))))
                 .findFirst();
     }
 
     private boolean reachesMajority(NodeId node) {
-        return 2 * cluster.reached(node).size() > cluster.world().nodes().size();
+        return isMajority(cluster.reached(node).size());
+    }
+
+    private boolean isMajority(long count) {
+        return 2 * count > cluster.world().nodes().size();
+    }
+
+    /** A leader of Zab takes requests even after its followers have left. */
+    private boolean hasHungUp(NodeId node) {
+        return cluster.world()
+                .binding()
+                .connections()
+                .flatMap(ChannelRules::alone)
+                .filter(alone -> alone.holds(cluster.state(node)))
+                .isPresent();
     }
 
     private List<NodeId> running() {

@@ -96,6 +96,18 @@ class ScenarioTest {
     }
 
     @Test
+    void aLeaderOfZabIsNamedOnlyWithFollowers() {
+        Scenario<?, ?, ?, ?> scenario = Scenario.afresh("zab", 3);
+        for (int runs = 0; runs < 4; runs++) {
+            if (scenario.take("run").endsWith(" leads.")) {
+                String nodes =
+                        nodes(scenario.trace(scenario.current()).states()).toString();
+                assertTrue(nodes.split("Broadcast").length > 2, nodes);
+            }
+        }
+    }
+
+    @Test
     void aPrimaryThatWaitsIsNotCalledMissing() {
         Scenario<?, ?, ?, ?> scenario = Scenario.afresh("primary-backup", 3);
         scenario.follow("1;crash n2;crash n3;propose n1 a");

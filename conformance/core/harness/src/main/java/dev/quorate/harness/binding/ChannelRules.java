@@ -27,8 +27,13 @@ public record ChannelRules<S, M>(
      * @param name the name of the field
      */
     public record Alone<S>(String name, Function<S, Enum<?>> field, Enum<?> value) {
+        /** Whether a node is in this state. */
+        public boolean holds(S state) {
+            return field.apply(state).equals(value);
+        }
+
         private boolean isEntered(S before, S after) {
-            return !field.apply(before).equals(value) && field.apply(after).equals(value);
+            return !holds(before) && holds(after);
         }
     }
 
