@@ -134,6 +134,12 @@ public final class Main {
         return living.runUntil(time);
     }
 
+    /** See {@link LivingCluster#recorded}. */
+    @JSExport
+    public static String recordLiving(String line) {
+        return living.recorded(line);
+    }
+
     /** See {@link LivingCluster#move}. */
     @JSExport
     public static void moveLiving(String line) {

@@ -10,6 +10,7 @@ import dev.quorate.core.Timing;
 import dev.quorate.harness.time.Agenda;
 import dev.quorate.harness.time.NodeTimers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,14 +27,15 @@ import java.util.stream.Stream;
  * <p>A move is {@code write}, {@code crash NODE}, {@code restart NODE}, {@code isolate NODE}, {@code cut NODE NODE}, {@code heal
  * NODE NODE} or {@code repair}. A node is one of {@code n1} to {@code n5}, or {@code leader}.
  *
- * <p>Each protocol may elect other leaders, so {@code crash leader} may hit other nodes. The same moves must still leave the same
- * number of nodes running. So if the node to crash is down, a follower crashes; and if the node to restart runs, another one
- * restarts.
+ * <p>Each protocol may elect other leaders. So a {@link #recorded} move names parts, as in a play, and says which part was
+ * leading. If another node leads in a replay, the two swap their parts, but only if the same faults have hit them. Each protocol
+ * thus meets the same faults, apart from the names of the nodes.
  */
 public final class LivingCluster<S, E, M> {
     private static final long MILLISECOND = 1_000;
     private static final long DELAY = 40 * MILLISECOND;
     private static final int LATEST_NEWS = 5;
+    private static final String UNDER = " under ";
     private static final List<NodeId> NODES =
             Stream.of("n1", "n2", "n3", "n4", "n5").map(NodeId::new).toList();
 
@@ -45,8 +47,11 @@ public final class LivingCluster<S, E, M> {
     private final List<Flight<M>> flights = new ArrayList<>();
     private final List<Value> news = new ArrayList<>();
 
-    /** The moves that wait for a leader. */
-    private final List<String> postponed = new ArrayList<>();
+    /** The server that plays each part. The parts have the names of the nodes. */
+    private final List<Server> cast = new ArrayList<>();
+
+    /** The number of writes that wait for a leader. */
+    private int postponed;
 
     /** The last two times at which something visible has happened. */
     private int changedAt;
@@ -59,6 +64,7 @@ public final class LivingCluster<S, E, M> {
     private LivingCluster(TimedProtocol<S, E, M> protocol) {
         this.protocol = protocol;
         NODES.forEach(node -> servers.add(new Server(node)));
+        cast.addAll(servers);
     }
 
     /**
@@ -147,8 +153,9 @@ public final class LivingCluster<S, E, M> {
             }
             if (leads() != led) {
                 tell(led ? "resigns" : "leads", id, status().term());
-                postponed.forEach(line -> agenda.in(2 * DELAY, () -> make(line)));
-                postponed.clear();
+                for (; postponed > 0; postponed--) {
+                    agenda.in(2 * DELAY, LivingCluster.this::write);
+                }
             }
             if (status().leader().isEmpty() && status().term() == term) {
                 followed.ifPresent(leader -> tell("abandons", id, leader));
@@ -183,11 +190,13 @@ public final class LivingCluster<S, E, M> {
 
         /** The node loses its memory at once, so that the picture shows only its disk. */
         void crash() {
-            isUp = false;
-            timers.stopAll();
-            state = protocol.core().step(state, protocol.log().restart(id)).state();
-            tell("crash", id);
-            answer(0);
+            if (isUp) {
+                isUp = false;
+                timers.stopAll();
+                state = protocol.core().step(state, protocol.log().restart(id)).state();
+                tell("crash", id);
+                answer(0);
+            }
         }
 
         void restart() {
@@ -272,62 +281,92 @@ public final class LivingCluster<S, E, M> {
     }
 
     /**
-     * Makes a move now. If it needs a leader and no node leads, it waits for one. So it also takes effect in a
-     * protocol whose election is slower.
+     * The form in which a move can be made now, and again in a replay with any protocol. A move against the leader misses if
+     * no node leads.
+     *
+     * @throws BadInputException if there is no such node
+     */
+    public String recorded(String line) {
+        List<String> words = List.of(line.split(" ", -1));
+        Optional<String> leader = leader().map(this::partOf);
+        if (words.contains("leader") && leader.isEmpty()) {
+            return "miss";
+        }
+        StringBuilder move = new StringBuilder(words.get(0));
+        for (String name : words.subList(1, words.size())) {
+            move.append(' ').append(name.equals("leader") ? leader.orElseThrow() : partOf(servers.get(number(name))));
+        }
+        return move + leader.map(part -> UNDER + part).orElse("");
+    }
+
+    /**
+     * Makes a {@link #recorded} move now. A write waits until a node leads.
      *
      * @throws BadInputException if there is no such move
      */
-    public void move(String line) {
-        make(line);
-        runUntil(now());
-    }
-
-    private void make(String line) {
-        List<String> words = List.of(line.split(" ", -1));
-        Optional<Server> leader = servers.stream()
-                .filter(Server::leads)
-                .max(Comparator.comparingLong(server -> server.status().term()));
-        if (leader.isEmpty() && (line.equals("write") || words.contains("leader"))) {
-            if (line.equals("write") || !postponed.contains(line)) {
-                postponed.add(line);
-            }
-            tell("leaderless", words.get(0));
-            return;
+    public void move(String recorded) {
+        String[] halves = recorded.split(UNDER, 2);
+        if (halves.length > 1) {
+            leader().ifPresent(leader -> recast(leader, cast.get(number(halves[1]))));
         }
+        List<String> words = List.of(halves[0].split(" ", -1));
         List<Server> named = words.stream()
                 .skip(1)
-                .map(name -> name.equals("leader") ? leader.orElseThrow() : server(name))
+                .map(part -> cast.get(number(part)))
                 .distinct()
                 .toList();
         switch (words.get(0) + "/" + named.size()) {
-            case "write/0" -> leader.orElseThrow().write();
-            case "crash/1" ->
-                Stream.concat(named.stream(), servers.stream().filter(server -> !server.leads()))
-                        .filter(server -> server.isUp)
-                        .findFirst()
-                        .ifPresent(Server::crash);
-            case "restart/1" ->
-                Stream.concat(named.stream(), servers.stream())
-                        .filter(server -> !server.isUp)
-                        .findFirst()
-                        .ifPresent(Server::restart);
+            case "write/0" -> write();
+            case "miss/0" -> tell("leaderless", "miss");
+            case "crash/1" -> named.get(0).crash();
+            case "restart/1" -> named.get(0).restart();
             case "isolate/1" -> isolate(named.get(0).id);
             case "cut/2", "heal/2" -> changeLink(words.get(0), named.get(0).id, named.get(1).id);
             case "repair/0" -> {
                 cut.clear();
-                postponed.retainAll(Set.of("write"));
                 servers.forEach(Server::restart);
                 tell("repair");
             }
-            default -> throw new BadInputException("unknown move: " + line);
+            default -> throw new BadInputException("unknown move: " + recorded);
+        }
+        runUntil(now());
+    }
+
+    private void recast(Server one, Server other) {
+        boolean haveSameLinks = NODES.stream()
+                .filter(third -> !third.equals(one.id) && !third.equals(other.id))
+                .allMatch(third -> cut.contains(Set.of(one.id, third)) == cut.contains(Set.of(other.id, third)));
+        if (one.isUp == other.isUp && haveSameLinks) {
+            Collections.swap(cast, cast.indexOf(one), cast.indexOf(other));
         }
     }
 
-    private Server server(String name) {
+    private Optional<Server> leader() {
         return servers.stream()
-                .filter(server -> server.id.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new BadInputException("unknown node " + name));
+                .filter(Server::leads)
+                .max(Comparator.comparingLong(server -> server.status().term()));
+    }
+
+    private String partOf(Server server) {
+        return NODES.get(cast.indexOf(server)).name();
+    }
+
+    private static int number(String name) {
+        int number = NODES.stream().map(NodeId::name).toList().indexOf(name);
+        if (number < 0) {
+            throw new BadInputException("unknown node " + name);
+        }
+        return number;
+    }
+
+    private void write() {
+        Optional<Server> leader = leader();
+        if (leader.isPresent()) {
+            leader.get().write();
+        } else {
+            postponed++;
+            tell("leaderless", "write");
+        }
     }
 
     private void isolate(NodeId node) {

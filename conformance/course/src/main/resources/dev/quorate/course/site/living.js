@@ -44,7 +44,7 @@ class Timeline {
 
     /** Makes a move now, in place of all later ones. */
     move(line) {
-        this.moves = [...this.moves.slice(0, this.made), {at: Math.floor(this.time), line}];
+        this.moves = [...this.moves.slice(0, this.made), {at: Math.floor(this.time), line: protocols.recordLiving(line)}];
         this.advance(this.time);
     }
 
@@ -106,11 +106,7 @@ const cables = names.flatMap((one, k) => names.slice(k + 1).map(other => {
         svg("path", {class: "cross", d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`}))};
 }));
 
-/** To kill the leader means the same in another protocol, where another node may lead. */
-function moveAt({name, isUp, leads, term}) {
-    const isLatest = leads && !timeline.view.nodes.some(other => other.leads && other.term > term);
-    return isUp ? `crash ${isLatest ? "leader" : name}` : `restart ${name}`;
-}
+const moveAt = ({name, isUp}) => `${isUp ? "crash" : "restart"} ${name}`;
 
 const servers = names.map((name, k) => {
     const {x, y} = places.get(name);
@@ -175,7 +171,7 @@ function newsInWords({what, details: [one, other]}) {
         refused: `${one} refuses a write: too many are open.`,
         committed: `A quorum has ${other}. ${one} tells Alice: ok.`,
         unanswered: `No answer for ${other}. Alice cannot know its outcome.`,
-        leaderless: one === "write" ? "No node leads, so Alice waits with her write." : "No node leads, so this will hit the next leader.",
+        leaderless: one === "write" ? "No node leads, so Alice waits with her write." : "No node leads just now, so nothing happens.",
         crash: `${one} is killed. It keeps its disk.`,
         restart: `${one} restarts.`,
         isolate: `${one} is cut off from all others.`,

@@ -40,21 +40,29 @@ class LivingClusterTest {
         LivingCluster<?, ?, ?> cluster = LivingCluster.of(protocol);
         for (String fault : List.of("crash leader", "isolate leader", "crash leader")) {
             assertEquals("committed", write(cluster));
-            cluster.move(fault);
+            cluster.move(cluster.recorded(fault));
         }
         assertEquals("leaderless", write(cluster));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
-    void threeKillsStopEachProtocolWhicheverNodesHaveLed(String protocol) {
-        for (String node : List.of("n1", "n2", "n3", "n4")) {
-            LivingCluster<?, ?, ?> cluster = LivingCluster.of(protocol);
-            for (String victim : List.of("leader", "leader", node)) {
-                assertEquals("committed", write(cluster));
-                cluster.move("crash " + victim);
+    @ValueSource(strings = {"multi-paxos", "zab"})
+    void aReplayOfRaftsFaultsHitsTheLeadersAndStopsEachProtocol(String protocol) {
+        for (String fault : List.of("crash leader", "isolate leader")) {
+            for (String node : List.of("n1", "n2", "n3", "n4")) {
+                LivingCluster<?, ?, ?> raft = LivingCluster.of("raft");
+                LivingCluster<?, ?, ?> other = LivingCluster.of(protocol);
+                for (String line : List.of("crash leader", fault, "crash " + node)) {
+                    assertEquals(write(raft), write(other));
+                    String move = raft.recorded(line);
+                    raft.move(move);
+                    other.move(move);
+                    if (line.equals("crash leader")) {
+                        assertEquals("miss", other.recorded(line), "its own leader is down");
+                    }
+                }
+                assertEquals(write(raft), write(other), fault + ", crash " + node);
             }
-            assertEquals("leaderless", write(cluster), node);
         }
     }
 
@@ -69,7 +77,7 @@ class LivingClusterTest {
             while (slow.now() < fast.now()) {
                 slow.runUntil(slow.now() + 1);
             }
-            String move = MOVES.get(random.nextInt(MOVES.size()));
+            String move = fast.recorded(MOVES.get(random.nextInt(MOVES.size())));
             fast.move(move);
             slow.move(move);
             assertEquals(fast.view(), slow.view());
