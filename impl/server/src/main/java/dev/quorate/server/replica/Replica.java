@@ -515,6 +515,8 @@ public final class Replica<S, E, M> implements Turns {
             resign("writes or reads stalled, and a majority of the others is ready; check its links and disk");
         } else if (leads && complaints.mustResign()) {
             resign("a majority of the servers gets its answers too late; check its links, disk and load");
+        } else if (leads && scrubber.mustResign()) {
+            resign("its snapshots are damaged again and again; check its disk");
         }
     }
 

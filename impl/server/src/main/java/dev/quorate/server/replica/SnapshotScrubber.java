@@ -12,12 +12,18 @@ import org.slf4j.LoggerFactory;
 final class SnapshotScrubber {
     static final long EVERY_MICROS = 3_600_000_000L;
 
+    /** Another finding within this time means that writing the snapshot again has not helped. */
+    private static final long AGAIN_MICROS = 600_000_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScrubber.class);
 
     private final NodeId node;
     private final SnapshotStore snapshots;
     private final BackgroundTask<List<String>> checking;
     private long hour = Long.MAX_VALUE;
+    private long foundAt;
+    private int foundInARow;
+    private boolean mustResign;
 
     SnapshotScrubber(NodeId node, SnapshotStore snapshots, BackgroundTask<List<String>> checking) {
         this.node = node;
@@ -25,10 +31,22 @@ final class SnapshotScrubber {
         this.checking = checking;
     }
 
+    /**
+     * Whether a leader must make way, because its new snapshots are damaged, too. It still commits, but a follower that needs
+     * a snapshot would never catch up. Nobody else may be able to lead, so only the 2nd, 4th, 8th, … finding counts.
+     */
+    boolean mustResign() {
+        return mustResign;
+    }
+
     void turn(long now) {
-        for (String finding : checking.poll().orElse(List.of())) {
-            LOG.error("{}: found a damaged snapshot; check the disk: {}", node, finding);
+        List<String> findings = checking.poll().orElse(List.of());
+        findings.forEach(finding -> LOG.error("{}: found a damaged snapshot; check the disk: {}", node, finding));
+        if (!findings.isEmpty()) {
+            foundInARow = now - foundAt < AGAIN_MICROS ? foundInARow + 1 : 1;
+            foundAt = now;
         }
+        mustResign = !findings.isEmpty() && foundInARow > 1 && Integer.bitCount(foundInARow) == 1;
         if (now / EVERY_MICROS > hour) {
             snapshots.suspectAll();
         }

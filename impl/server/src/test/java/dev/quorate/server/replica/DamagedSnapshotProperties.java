@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.storage.DiskFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,7 @@ class DamagedSnapshotProperties {
     enum Damage {
         FLIPPED,
         SHORTENED,
+        UNREADABLE,
         DELETED
     }
 
@@ -35,8 +37,7 @@ class DamagedSnapshotProperties {
             @ForAll TestAdapters protocol,
             @ForAll Damage damage,
             @ForAll @IntRange(max = 3) int kept,
-            @ForAll long seed)
-            throws IOException {
+            @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(kept), seed)) {
             NodeId owner = cluster.id(cluster.leader());
             List<NodeId> others =
@@ -51,13 +52,33 @@ class DamagedSnapshotProperties {
         }
     }
 
+    @Property(tries = 20)
+    void aLeaderWhoseDiskSpoilsEachOneMakesWay(
+            @ForAll TestAdapters protocol, @ForAll Damage damage, @ForAll long seed) {
+        try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
+            NodeId owner = cluster.id(cluster.leader());
+            NodeId follower = TestAdapters.NODES.stream()
+                    .filter(id -> !id.equals(owner))
+                    .findFirst()
+                    .orElseThrow();
+            cluster.pass(SECOND);
+            cluster.stop(follower);
+            writeAndDamage(cluster, owner, damage, seed);
+            MemoryDisk disk = cluster.disks.get(owner);
+            disk.spoilsSnapshots = file -> damage(disk, file, damage, seed);
+            cluster.start(follower);
+            assertTrue(cluster.until(() -> cluster.at(follower).value("k").isPresent(), 10 * SECOND));
+            cluster.stop(owner);
+            cluster.apply(cluster.put("k", "w"));
+        }
+    }
+
     @Property
     void itIsFoundEvenIfNobodyNeedsIt(
             @ForAll TestAdapters protocol,
             @ForAll Damage damage,
             @ForAll @IntRange(max = 2) int node,
-            @ForAll long seed)
-            throws IOException {
+            @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
             NodeId owner = TestAdapters.NODES.get(node);
             writeAndDamage(cluster, owner, damage, seed);
@@ -119,24 +140,29 @@ class DamagedSnapshotProperties {
         return new Replica.Options(64, 1 << 16, 1000, 40, kept, 200);
     }
 
-    private static void writeAndDamage(Replicas cluster, NodeId owner, Damage damage, long seed) throws IOException {
+    private static void writeAndDamage(Replicas cluster, NodeId owner, Damage damage, long seed) {
         while (cluster.at(owner).replica.status().snapshotIndex() == 0) {
             cluster.apply(cluster.put("k", "v"));
             cluster.pass(SECOND / 100);
         }
         cluster.pass(SECOND);
         MemoryDisk disk = cluster.disks.get(owner);
-        for (String name : disk.list(FOLDER)) {
-            try (DiskFile file = disk.open(FOLDER.resolve(name))) {
-                long at = new SplittableRandom(seed).nextLong(file.size());
-                ByteBuffer old = ByteBuffer.allocate(1);
-                file.read(old, at);
-                switch (damage) {
-                    case FLIPPED -> file.write(ByteBuffer.wrap(new byte[] {(byte) ~old.get(0)}), at);
-                    case SHORTENED -> file.truncate(at);
-                    case DELETED -> disk.delete(FOLDER.resolve(name));
-                }
+        disk.list(FOLDER).forEach(name -> damage(disk, FOLDER.resolve(name), damage, seed));
+    }
+
+    private static void damage(MemoryDisk disk, Path path, Damage damage, long seed) {
+        try (DiskFile file = disk.open(path)) {
+            long at = new SplittableRandom(seed).nextLong(file.size());
+            ByteBuffer old = ByteBuffer.allocate(1);
+            file.read(old, at);
+            switch (damage) {
+                case FLIPPED -> file.write(ByteBuffer.wrap(new byte[] {(byte) ~old.get(0)}), at);
+                case SHORTENED -> file.truncate(at);
+                case UNREADABLE -> disk.makeUnreadable(path, (int) at);
+                case DELETED -> disk.delete(path);
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
 /** A disk in memory, for tests that do not need durable files. */
 final class MemoryDisk implements Disk {
@@ -24,6 +25,9 @@ final class MemoryDisk implements Disk {
     volatile boolean nearlyFull;
 
     volatile boolean refusesSnapshots;
+
+    /** What happens to each snapshot as soon as it has its name. */
+    volatile Consumer<Path> spoilsSnapshots = file -> {};
 
     /** Lets each read of a byte fail, as with a bad sector. */
     void makeUnreadable(Path file, int position) {
@@ -61,6 +65,9 @@ final class MemoryDisk implements Disk {
     @Override
     public void rename(Path from, Path to) {
         files.put(to, files.remove(from));
+        if (to.getParent().endsWith("snapshots")) {
+            spoilsSnapshots.accept(to);
+        }
     }
 
     @Override
