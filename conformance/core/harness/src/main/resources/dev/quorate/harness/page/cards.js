@@ -52,7 +52,7 @@ function drawCard(trace, i, since, {name, x, y}, size) {
         svg("rect", {class: "box", x: x - w / 2, y: top, width: w, height: h, rx: 10}),
         drawHeader(trace, i, name, [roleAt(trace, i, name, now), roleAt(trace, since, name, old)], left, top + 21, inner));
     // A fact without a name is a phase. A node that is down has lost that, and its commit index.
-    for (const fact of flow(now.facts.filter(([label]) => (label && !["commit", "confirmed"].includes(label)) || kind !== "down" || !now.log), inner).filter(({line}) => line < lines)) {
+    for (const fact of flow(now.facts.filter(([label]) => (label && !["commit", "done"].includes(label)) || kind !== "down" || !now.log), inner).filter(({line}) => line < lines)) {
         const baseline = top + CARD.header + 11 + fact.line * CARD.line;
         if (!old.facts.some(([name, value]) => name === fact.name && value === fact.value)) {
             card.append(marker(left + fact.x, baseline, fact.w));

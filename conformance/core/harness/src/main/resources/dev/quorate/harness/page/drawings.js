@@ -143,7 +143,7 @@ function drawPrimaryBackup(s, name) {
     return {
         role: leads ? "Primary" : "Backup",
         leads,
-        facts: [leads ? ["confirmed", text(s.acked)] : ["primary", text(s.primary)],
+        facts: [leads ? ["done", text(s.acked)] : ["primary", text(s.primary)],
             ...unless(isEmpty(s.awaited), "waits for", namesIn(s.awaited)), ...unless(isEmpty(s.excluded), "without", namesIn(s.excluded))],
         log: logOf(s.log, 0, s.acked, () => undefined),
     };

@@ -114,7 +114,7 @@ function keyOfSigns(trace, drawings) {
     const sign = (width, drawing, words) => element("span", {}, svg("svg", {viewBox: `0 0 ${width} 20`, width, "aria-hidden": "true"}, drawing), words);
     const entry = committed => svg("g", {class: `entry ${drawings.some(({log}) => log?.[0]?.term) ? "hue1" : "plain"}${committed ? " committed" : ""}`},
         svg("rect", {class: "slot", x: 1, y: 3, width: 16, height: 14, rx: 3}));
-    const final = trace.meta.spec === "primary-backup" ? "confirmed by the backups" : "committed";
+    const final = trace.meta.spec === "primary-backup" ? "done" : "committed";
     const logs = drawings.filter(lengthOf);
     const term = trace.steps.flatMap(({sent}) => sent).map(({message}) => termOfMessage(message)).find(each => each?.number);
     return [
