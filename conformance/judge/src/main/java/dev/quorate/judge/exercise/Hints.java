@@ -214,7 +214,8 @@ final class Hints {
         return switch (theirs.role()) {
             case FOLLOWER -> theirs.commitIndex() > ours.commitIndex();
             case CANDIDATE ->
-                theirs.votesGranted().size() > Math.max(1, ours.votesGranted().size());
+                theirs.currentTerm() == ours.currentTerm()
+                        && theirs.votesGranted().size() > Math.max(1, ours.votesGranted().size());
             case LEADER -> !theirs.matchIndex().equals(ours.matchIndex());
         };
     }

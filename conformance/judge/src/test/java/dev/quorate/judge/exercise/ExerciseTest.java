@@ -133,6 +133,13 @@ class ExerciseTest {
         assertTrue(result.report().get(0).startsWith("doubt"), result.toString());
     }
 
+    @Test
+    void aCandidateThatNeverStandsAgainHasNotMiscounted() throws IOException {
+        Variant variant =
+                Variant.of("stands once", "if (role == Role.LEADER) { return;", "if (role != Role.FOLLOWER) { return;");
+        assertEquals(List.of(), grader(variant).grade(ELECTIONS, 10_000, new Hints()).report());
+    }
+
     static List<Variant> correct() {
         return Variant.CORRECT;
     }
