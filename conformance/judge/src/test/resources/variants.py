@@ -363,6 +363,15 @@ class ReadsBeforeItLoads(ReadsAtFollowers):
         self.catch_up()
 
 
+class IgnoresKnownSnapshot(ReadsAtFollowers):
+    """Not from a report. If the answer to a snapshot is lost, the leader sends it again for ever."""
+
+    def on_snapshot(self, leader, m):
+        self.reset_timer()
+        if m["lastIndex"] > self.commit:
+            super().on_snapshot(leader, m)
+
+
 def handle_more(nodes, request):
     if request["do"] == "snapshot":
         nodes[request["node"]].snapshot()

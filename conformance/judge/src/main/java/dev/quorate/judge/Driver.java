@@ -95,6 +95,8 @@ final class Driver {
                 boolean handsOver = traits.has(Feature.TRANSFERS) && setup.seed() % 11 == 0;
                 if (handsOver) {
                     driver.beginTransfer();
+                } else if (traits.has(Feature.SNAPSHOTS) && setup.seed() % 7 == 0) {
+                    new Episodes(driver).beginCatchingUp();
                 }
                 Recovery.demand(run, driver.ending(ignored, isCold || rests || handsOver ? 0.8 : 0.25));
             } else {

@@ -365,17 +365,39 @@ final class Episodes {
         }
     }
 
-    /** A follower misses a command, and is then asked for a read. The leader's entries or snapshot reach it last. */
-    void readBehind() {
+    /** A follower misses a command, which the leader may then compact. Returns that follower, which is in the group again. */
+    private int leaveBehind() {
         int all = NodeSet.all(nodes);
         commitAmong(all);
         int follower = driver.oneOf(NodeSet.list(all & ~NodeSet.of(run.referee().leader())));
         commitAmong(all & ~NodeSet.of(follower));
-        int leader = run.referee().leader();
         if (run.traits().has(Feature.SNAPSHOTS) && driver.chance(0.7)) {
-            run.execute(Verb.SNAPSHOT, leader, 0);
+            run.execute(Verb.SNAPSHOT, run.referee().leader(), 0);
         }
         begin(all);
+        return follower;
+    }
+
+    /** A follower has begun to catch up, and its last answer is still on its way. It may then compact its log, or restart. */
+    void beginCatchingUp() {
+        int follower = leaveBehind();
+        int leader = run.referee().leader();
+        group = NodeSet.of(leader) | NodeSet.of(follower);
+        driver.tick(leader);
+        exchange(2 * driver.below(4) + (driver.chance(0.8) ? 1 : 0), () -> false);
+        if (driver.chance(0.5)) {
+            run.execute(Verb.SNAPSHOT, follower, 0);
+        }
+        if (run.traits().has(Feature.RESTARTS) && driver.chance(0.3)) {
+            run.execute(Verb.RESTART, follower, 0);
+        }
+    }
+
+    /** A follower misses a command, and is then asked for a read. The leader's entries or snapshot reach it last. */
+    void readBehind() {
+        int all = NodeSet.all(nodes);
+        int follower = leaveBehind();
+        int leader = run.referee().leader();
         run.request(Verb.READ, follower);
         for (int left = 12 * nodes; left > 0; left--) {
             among(all).stream()

@@ -152,6 +152,7 @@ class ProgramTest {
                 "LostMessagesFillTheWindow",
                 "CandidateIgnoresPreVotes",
                 "WaitsForAllAtFirst",
+                "IgnoresKnownSnapshot",
                 "IdleLeaderNeedsAll"
             })
     void theDefaultSearchFindsABugOfProgress(String name) {
