@@ -211,6 +211,23 @@ class IdleLeaderNeedsAll(Node):
         super().tick()
 
 
+class SendsEachCommitOnce(Node):
+    """Not from a report. A follower that restarts in an idle cluster never learns the commit index."""
+
+    def on_vote(self, voter):
+        self.known = dict.fromkeys(self.peers, 0)
+        super().on_vote(voter)
+
+    def on_ack(self, follower, m):
+        self.known[follower] = max(self.known[follower], m["commit"])
+        super().on_ack(follower, m)
+
+    def send(self, kind, to, **fields):
+        if kind == "AppendEntries" and not fields["entries"] and self.known[to] == self.commit:
+            fields["leaderCommit"] = 0
+        super().send(kind, to, commit=self.commit, **fields)
+
+
 class GroupCommit(Node):
     """Correct. It flushes its log only now and then. Until then, its votes and answers wait."""
 

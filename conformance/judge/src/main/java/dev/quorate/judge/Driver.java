@@ -97,6 +97,11 @@ final class Driver {
                     driver.beginTransfer();
                 } else if (traits.has(Feature.SNAPSHOTS) && setup.seed() % 7 == 0) {
                     new Episodes(driver).beginCatchingUp();
+                } else if (traits.has(Feature.RESTARTS) && setup.seed() % 17 == 0 && !isCold) {
+                    // A new command would tell the follower what is committed, so the clients pause at once.
+                    new Episodes(driver).restartFollower();
+                    Recovery.demand(run, new Ending(!ignored.contains(CommonRule.IDLE), Fault.DOWN, 0));
+                    return;
                 }
                 Recovery.demand(run, driver.ending(ignored, isCold || rests || handsOver ? 0.8 : 0.25));
             } else {

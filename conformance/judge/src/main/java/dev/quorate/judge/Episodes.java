@@ -378,6 +378,14 @@ final class Episodes {
         return follower;
     }
 
+    /** A follower restarts when it is up to date, so its leader has no entry to send. */
+    void restartFollower() {
+        int all = NodeSet.all(nodes);
+        commitAmong(all);
+        exchange(ALL_MESSAGES, () -> false);
+        run.execute(Verb.RESTART, driver.oneOf(NodeSet.list(all & ~NodeSet.of(run.referee().leader()))), 0);
+    }
+
     /** A follower has begun to catch up, and its last answer is still on its way. It may then compact its log, or restart. */
     void beginCatchingUp() {
         int follower = leaveBehind();

@@ -152,6 +152,7 @@ class ProgramTest {
                 "LostMessagesFillTheWindow",
                 "CandidateIgnoresPreVotes",
                 "WaitsForAllAtFirst",
+                "SendsEachCommitOnce",
                 "IgnoresKnownSnapshot",
                 "IdleLeaderNeedsAll"
             })
