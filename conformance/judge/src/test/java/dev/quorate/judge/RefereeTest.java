@@ -278,6 +278,20 @@ class RefereeTest {
         assertTrue(message.startsWith("n1 has asked for votes with"), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, ''", "0, Elected"})
+    void aCandidateMayAskBeforeItsTermIsOnDisk(int lastIndex, String broken) {
+        n1LeadsWith(A, B);
+        acknowledges(3, 1, A);
+        sends(2, 3, new RequestVote(2, 1, 1));
+        votes(3, 2, 2);
+        referee.expect(new Event(Verb.RESTART, 2, 0), 2);
+        stores(2, new StoreLog(1, List.of(A, B).subList(0, lastIndex)));
+        asks(2, 2, lastIndex, Math.min(1, lastIndex));
+        sends(2, 3, new Heartbeat(2, 0));
+        assertBroken(broken.lines().toArray(String[]::new));
+    }
+
     @Test
     void anEntryThatComesBackToItsFormerLeaderDoesNotSpoilAWaitingVote() {
         n1LeadsWith();

@@ -129,7 +129,7 @@ final class RaftMonitor implements Monitor {
             if (m.lastLogIndex() < 0) {
                 throw new IllegalArgumentException("an empty log ends at the index 0");
             }
-            n.claims.put(checkTerm(m.term()), new Position(m.lastLogTerm(), m.lastLogIndex()));
+            claim(n, checkTerm(m.term()), new Position(m.lastLogTerm(), m.lastLogIndex()));
         } else if (message instanceof RaftFacts.Vote m) {
             vote(n, to, checkTerm(m.term()));
         } else if (message instanceof RaftFacts.Promise m) {
@@ -245,6 +245,19 @@ final class RaftMonitor implements Monitor {
     }
 
     // Elections
+
+    /**
+     * A candidate may ask before its term is on disk. After a restart, it can then ask again with another log. The earlier
+     * votes count for that log if the rules allow them.
+     */
+    private void claim(Node n, long term, Position last) {
+        Position before = n.claims.put(term, last);
+        if (before != null && !before.equals(last)) {
+            rules.votesIn(term).stream()
+                    .filter(vote -> vote.candidate() == n.id)
+                    .forEach(vote -> node(vote.by()).promises.putIfAbsent(term, n.id));
+        }
+    }
 
     private void vote(Node n, int candidate, long term) {
         Position claim = candidate == ANYBODY ? null : node(candidate).claims.get(term);
