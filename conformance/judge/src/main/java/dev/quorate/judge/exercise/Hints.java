@@ -58,7 +58,7 @@ final class Hints {
         try {
             spec = raft.step(before, event);
             expected = withChoices(before, event, after, spec.state())
-                    .withCommitIndex(commitIndex(raft, event, after, spec.state()));
+                    .withCommitIndex(commitIndex(raft, before, event, after, spec.state()));
         } catch (RuntimeException e) {
             // The student uses the fields in a way of their own, so the spec has no step here.
             return;
@@ -151,7 +151,7 @@ final class Hints {
     }
 
     /** The lawful commit index that is nearest to the student's. It may be on disk, and a leader may wait until its next heartbeat. */
-    private int commitIndex(Raft raft, Event event, Node theirs, Node spec) {
+    private int commitIndex(Raft raft, Node before, Event event, Node theirs, Node spec) {
         if (event instanceof Event.Restart) {
             return theirs.commitIndex();
         } else if (spec.role() != Role.LEADER) {
@@ -162,8 +162,8 @@ final class Hints {
                     && m.prevLogIndex() + m.entries().size() >= spec.commitIndex();
             return isDue ? spec.commitIndex() : Math.min(theirs.commitIndex(), spec.commitIndex());
         }
-        boolean commitsAtOnce = event instanceof Event.ClientRequest
-                && theirs.commitIndex() >= spec.log().size();
+        boolean commitsAtOnce = before.role() != Role.LEADER
+                || (event instanceof Event.ClientRequest && theirs.commitIndex() >= spec.log().size());
         if (!commitsAtOnce
                 && theirs.matchIndex().entrySet().stream()
                         .allMatch(match -> match.getKey().equals(event.node()) || match.getValue() <= 0)) {

@@ -85,7 +85,7 @@ public final class Bridge implements StudentNode {
     }
 
     private static boolean isOfAClient(String command) {
-        return command != null && command.length() > 1 && command.charAt(0) == 'c' && Character.isDigit(command.charAt(1));
+        return command != null && command.length() > 1 && command.charAt(0) == 'c' && "123456789".indexOf(command.charAt(1)) >= 0;
     }
 
     /** The spec leaves empty what a role does not use. The student's own fields keep whatever they hold. */
@@ -93,6 +93,9 @@ public final class Bridge implements StudentNode {
     public dev.quorate.raft.Node state() {
         check(node.currentTerm >= 0, "currentTerm is negative");
         check(node.commitIndex >= 0, "commitIndex is negative");
+        check(
+                node.role != Node.Role.LEADER || node.commitIndex <= node.log.size(),
+                "the leader's commitIndex is beyond the end of its log");
         check(
                 node.votedFor == null || node.votedFor.equals(node.id) || node.peers.contains(node.votedFor),
                 "votedFor must be the id of a node, or null");

@@ -140,6 +140,22 @@ class ExerciseTest {
         assertEquals(List.of(), grader(variant).grade(ELECTIONS, 10_000, new Hints()).report());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '@', textBlock = """
+            role = Role.LEADER;  @ $0 commitIndex = log.size(); @ commitIndex: yours
+            commitIndex = match; @ commitIndex = log.size() + 1; @ commitIndex is beyond the end of its log
+            """)
+    void aWrongCommitIndexIsShownWhereItIsSet(String right, String wrong, String message) throws IOException {
+        String failure = failure(SAFETY, Variant.of(wrong, right, wrong));
+        assertTrue(failure.contains(message), failure);
+    }
+
+    @Test
+    void c0IsANoOp() throws IOException {
+        Variant variant = Variant.of("c0", "role = Role.LEADER;", "$0 log.add(new Entry(currentTerm, \"c0\"));");
+        assertPasses(variant, 2_000, ELECTIONS);
+    }
+
     static List<Variant> correct() {
         return Variant.CORRECT;
     }
