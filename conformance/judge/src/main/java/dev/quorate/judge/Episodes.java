@@ -383,7 +383,10 @@ final class Episodes {
         int all = NodeSet.all(nodes);
         commitAmong(all);
         exchange(ALL_MESSAGES, () -> false);
-        run.execute(Verb.RESTART, driver.oneOf(NodeSet.list(all & ~NodeSet.of(run.referee().leader()))), 0);
+        run.execute(
+                Verb.RESTART,
+                driver.oneOf(NodeSet.list(all & ~NodeSet.of(run.referee().leader()))),
+                0);
     }
 
     /** A follower has begun to catch up, and its last answer is still on its way. It may then compact its log, or restart. */

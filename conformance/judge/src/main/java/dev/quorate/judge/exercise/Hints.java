@@ -163,7 +163,8 @@ final class Hints {
             return isDue ? spec.commitIndex() : Math.min(theirs.commitIndex(), spec.commitIndex());
         }
         boolean commitsAtOnce = before.role() != Role.LEADER
-                || (event instanceof Event.ClientRequest && theirs.commitIndex() >= spec.log().size());
+                || (event instanceof Event.ClientRequest
+                        && theirs.commitIndex() >= spec.log().size());
         if (!commitsAtOnce
                 && theirs.matchIndex().entrySet().stream()
                         .allMatch(match -> match.getKey().equals(event.node()) || match.getValue() <= 0)) {
@@ -215,7 +216,8 @@ final class Hints {
             case FOLLOWER -> theirs.commitIndex() > ours.commitIndex();
             case CANDIDATE ->
                 theirs.currentTerm() == ours.currentTerm()
-                        && theirs.votesGranted().size() > Math.max(1, ours.votesGranted().size());
+                        && theirs.votesGranted().size()
+                                > Math.max(1, ours.votesGranted().size());
             case LEADER -> !theirs.matchIndex().equals(ours.matchIndex());
         };
     }

@@ -137,7 +137,8 @@ class ExerciseTest {
     void aCandidateThatNeverStandsAgainHasNotMiscounted() throws IOException {
         Variant variant =
                 Variant.of("stands once", "if (role == Role.LEADER) { return;", "if (role != Role.FOLLOWER) { return;");
-        assertEquals(List.of(), grader(variant).grade(ELECTIONS, 10_000, new Hints()).report());
+        assertEquals(
+                List.of(), grader(variant).grade(ELECTIONS, 10_000, new Hints()).report());
     }
 
     @ParameterizedTest
