@@ -354,6 +354,11 @@ public final class Compaction {
             // An attempt that fills the disk would stop the log, too.
             if (hasSpace(0) || (hasFailed() && (!lacksSpace || retries % RARE_RETRIES == 0))) {
                 write();
+            } else if (!hasFailed()) {
+                // Otherwise nothing would limit the log, and there would never be an attempt.
+                lacksSpace = true;
+                failedAt = machine.weight();
+                failure = Optional.of("the disk has less space than twice the data");
             }
         }
     }

@@ -333,7 +333,7 @@ public final class Replica<S, E, M> implements Turns {
         write(now);
         driver.release();
         apply();
-        scrubber.turn(now);
+        scrubber.turn(now, helping && compaction.hasFailed() && hasDamagedSnapshot(driver.state()));
         report();
         long next = nextOwnTurn(now);
         for (Service service : services) {
@@ -516,7 +516,7 @@ public final class Replica<S, E, M> implements Turns {
         } else if (leads && complaints.mustResign()) {
             resign("a majority of the servers gets its answers too late; check its links, disk and load");
         } else if (leads && scrubber.mustResign()) {
-            resign("its snapshots are damaged again and again; check its disk");
+            resign("it cannot replace its damaged snapshot; check its disk");
         }
     }
 

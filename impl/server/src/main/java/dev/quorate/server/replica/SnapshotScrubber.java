@@ -15,6 +15,9 @@ final class SnapshotScrubber {
     /** Another finding within this time means that writing the snapshot again has not helped. */
     private static final long AGAIN_MICROS = 600_000_000;
 
+    /** A snapshot that stays damaged for this long counts as found again. */
+    private static final long UNMENDED_MICROS = 3_000_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScrubber.class);
 
     private final NodeId node;
@@ -39,14 +42,16 @@ final class SnapshotScrubber {
         return mustResign;
     }
 
-    void turn(long now) {
+    /** @param isStuck whether another replica needs the damaged snapshot, and no new one could be written */
+    void turn(long now, boolean isStuck) {
         List<String> findings = checking.poll().orElse(List.of());
         findings.forEach(finding -> LOG.error("{}: found a damaged snapshot; check the disk: {}", node, finding));
-        if (!findings.isEmpty()) {
+        boolean isFound = !findings.isEmpty() || (isStuck && now - foundAt >= UNMENDED_MICROS);
+        if (isFound) {
             foundInARow = now - foundAt < AGAIN_MICROS ? foundInARow + 1 : 1;
             foundAt = now;
         }
-        mustResign = !findings.isEmpty() && foundInARow > 1 && Integer.bitCount(foundInARow) == 1;
+        mustResign = isFound && foundInARow > 1 && Integer.bitCount(foundInARow) == 1;
         if (now / EVERY_MICROS > hour) {
             snapshots.suspectAll();
         }

@@ -31,6 +31,13 @@ class DamagedSnapshotProperties {
         DELETED
     }
 
+    /** What happens to each later snapshot. */
+    enum Obstacle {
+        SPOILED_AGAIN,
+        REFUSED,
+        NO_SPACE
+    }
+
     /** @param kept with 0, the snapshot is of the present state, so the new one has the same name */
     @Property
     void aFollowerThatNeedsItCatchesUp(
@@ -52,9 +59,9 @@ class DamagedSnapshotProperties {
         }
     }
 
-    @Property(tries = 20)
-    void aLeaderWhoseDiskSpoilsEachOneMakesWay(
-            @ForAll TestAdapters protocol, @ForAll Damage damage, @ForAll long seed) {
+    @Property(tries = 30)
+    void aLeaderThatCannotReplaceItMakesWay(
+            @ForAll TestAdapters protocol, @ForAll Damage damage, @ForAll Obstacle obstacle, @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
             NodeId owner = cluster.id(cluster.leader());
             NodeId follower = TestAdapters.NODES.stream()
@@ -65,7 +72,11 @@ class DamagedSnapshotProperties {
             cluster.stop(follower);
             writeAndDamage(cluster, owner, damage, seed);
             MemoryDisk disk = cluster.disks.get(owner);
-            disk.spoilsSnapshots = file -> damage(disk, file, damage, seed);
+            switch (obstacle) {
+                case SPOILED_AGAIN -> disk.spoilsSnapshots = file -> damage(disk, file, damage, seed);
+                case REFUSED -> disk.refusesSnapshots = true;
+                case NO_SPACE -> disk.nearlyFull = true;
+            }
             cluster.start(follower);
             assertTrue(cluster.until(() -> cluster.at(follower).value("k").isPresent(), 10 * SECOND));
             cluster.stop(owner);
@@ -95,19 +106,24 @@ class DamagedSnapshotProperties {
         }
     }
 
-    @Property(tries = 6)
+    @Property(tries = 12)
     void aLeaderThatCannotWriteOneStopsItsLogUntilItCan(
-            @ForAll TestAdapters protocol, @ForAll boolean lacksSpace, @ForAll long seed) {
+            @ForAll TestAdapters protocol, @ForAll boolean lacksSpace, @ForAll boolean isDamaged, @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
             Replicas.Running sick = cluster.leader();
+            if (isDamaged) {
+                writeAndDamage(cluster, cluster.id(sick), Damage.FLIPPED, seed);
+            }
+            long before = sick.replica.status().lastIndex();
             MemoryDisk disk = cluster.disks.get(cluster.id(sick));
             disk.refusesSnapshots = !lacksSpace;
             disk.nearlyFull = lacksSpace;
+            cluster.jump(cluster.id(sick), isDamaged ? SnapshotScrubber.EVERY_MICROS : 0);
             for (int i = 0; i < 200; i++) {
                 cluster.apply(cluster.put("k", "v" + i));
                 cluster.pass(SECOND / 10);
             }
-            assertTrue(sick.replica.status().lastIndex() < 100);
+            assertTrue(sick.replica.status().lastIndex() < before + 100);
             assertTrue(sick.replica.status().alarms().toString().contains("completes no snapshot"));
 
             disk.refusesSnapshots = false;
