@@ -50,6 +50,7 @@ final class ExerciseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        ExitGuard.install();
         Exercise exercise = new Exercise(folder);
         if (isNew && watches) {
             throw new BadInputException("--watch has no effect with --new");

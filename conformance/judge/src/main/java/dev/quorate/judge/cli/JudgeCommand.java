@@ -124,6 +124,7 @@ final class JudgeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         json.check();
+        ExitGuard.install();
         if ((program.isEmpty() ? 0 : 1) + (adapter == null ? 0 : 1) + (core == null ? 0 : 1) != 1) {
             throw new BadInputException(
                     "name one program, as in `quorate judge -- python3 my_raft.py`, or a --class, or a --core");

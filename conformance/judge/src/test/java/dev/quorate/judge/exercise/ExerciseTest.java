@@ -11,8 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.judge.exercise.Variant.Mistake;
+import dev.quorate.suite.cli.Quorate;
 import dev.quorate.suite.cli.Run;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,6 +151,20 @@ class ExerciseTest {
     void aWrongCommitIndexIsShownWhereItIsSet(String right, String wrong, String message) throws IOException {
         String failure = failure(SAFETY, Variant.of(wrong, right, wrong));
         assertTrue(failure.contains(message), failure);
+    }
+
+    @Test
+    void codeThatExitsHasNotPassed() throws Exception {
+        grader(Variant.of("exits", "role = Role.LEADER;", "System.exit(0);"));
+        String java = ProcessHandle.current().info().command().orElseThrow();
+        String classes = System.getProperty("java.class.path");
+        Process process = new ProcessBuilder(
+                        java, "-cp", classes, Quorate.class.getName(), "exercise", folder.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(2, process.waitFor(), output);
+        assertTrue(output.contains("has called System.exit at MyRaft.java:"), output);
     }
 
     @Test
