@@ -317,7 +317,7 @@ public final class LivingCluster<S, E, M> {
                 .toList();
         switch (words.get(0) + "/" + named.size()) {
             case "write/0" -> write();
-            case "miss/0" -> tell("leaderless", "miss");
+            case "miss/0" -> miss();
             case "crash/1" -> named.get(0).crash();
             case "restart/1" -> named.get(0).restart();
             case "isolate/1" -> isolate(named.get(0).id);
@@ -366,6 +366,13 @@ public final class LivingCluster<S, E, M> {
         } else {
             postponed++;
             tell("leaderless", "write");
+        }
+    }
+
+    /** A replay may have a leader at this moment. The move still misses, so that the faults stay the same. */
+    private void miss() {
+        if (leader().isEmpty()) {
+            tell("leaderless", "miss");
         }
     }
 

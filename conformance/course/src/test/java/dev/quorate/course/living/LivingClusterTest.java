@@ -6,6 +6,7 @@ import dev.quorate.checker.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,6 +44,14 @@ class LivingClusterTest {
             cluster.move(cluster.recorded(fault));
         }
         assertEquals("leaderless", write(cluster));
+    }
+
+    @Test
+    void aReplayedMissDoesNotDenyALeader() {
+        LivingCluster<?, ?, ?> cluster = LivingCluster.of("raft");
+        assertEquals("committed", write(cluster));
+        cluster.move(LivingCluster.of("zab").recorded("crash leader"));
+        assertEquals("committed", latestNews(cluster));
     }
 
     @ParameterizedTest
