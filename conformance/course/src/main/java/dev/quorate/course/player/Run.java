@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * "Let it run": messages arrive and timers expire, until the cluster has dealt with what the reader has done to it.
@@ -37,6 +38,9 @@ final class Run<S, E, M, G> {
     private static final long CALM_WITH_LOG = 110_000;
 
     private static final long CALM = 450_000;
+
+    /** A command that only tests a leader. The reader's commands have no underscore. */
+    private static final Command PROBE = new Command("_probe");
 
     private final Clock<S, E, M> clock;
     private final boolean hasLog;
@@ -119,7 +123,11 @@ final class Run<S, E, M, G> {
     }
 
     private boolean isBusy() {
-        return cluster.forced().or(cluster::nextArrival).isPresent();
+        return pending(cluster).isPresent();
+    }
+
+    private Optional<Choice<E, M>> pending(Cluster<S, E, M, G> now) {
+        return now.forced().or(now::nextArrival);
     }
 
     private boolean isCalm() {
@@ -128,21 +136,44 @@ final class Run<S, E, M, G> {
 
     /** Whether a majority has no leader, or a node has yet to notice that it cannot reach the leader. */
     private boolean awaitsElection() {
-        return leader().map(leader -> running().stream()
+        return leaders()
+                .findFirst()
+                .map(leader -> running().stream()
                         .anyMatch(node ->
                                 cluster.isCut(leader, node) && !timedOut.contains(node) && clock.mayTimeOut(node)))
                 .orElseGet(() -> running().stream().anyMatch(this::reachesMajority));
     }
 
-    /** A node that takes requests for the log, and can reach a majority that has not hung up. */
-    private Optional<NodeId> leader() {
+    /** The nodes that take requests for the log, and can reach a majority that has not hung up. */
+    private Stream<NodeId> leaders() {
         return running().stream()
                 .filter(node -> isMajority(cluster.reached(node).stream()
                         .filter(other -> !hasHungUp(other))
                         .count()))
-                .filter(node -> cluster.hasEffect(
-                        new AtNode<>(node, cluster.world().binding().request(node, new Command("any")))))
-                .findFirst();
+                .filter(node -> cluster.hasEffect(probe(node)));
+    }
+
+    private AtNode<E, M> probe(NodeId node) {
+        return new AtNode<>(node, cluster.world().binding().request(node, PROBE));
+    }
+
+    /** Whether a leader would propose a command in vain. Without refusals, it may not know that it is deposed. */
+    private boolean isIgnored(NodeId leader) {
+        Cluster<S, E, M, G> trial = cluster.after(probe(leader));
+        boolean waitsForTimer = cluster.world().binding().connections().isEmpty()
+                && trial.transit().letters().equals(cluster.transit().letters());
+        // Such a leader sends heartbeats, and their answers tell it if it is deposed.
+        if (waitsForTimer) {
+            return false;
+        }
+        for (int count = 0; count < MOST_STEPS && pending(trial).isPresent(); count++) {
+            trial = trial.after(pending(trial).orElseThrow());
+        }
+        return !cluster.world()
+                .simulation()
+                .service()
+                .applied(trial.state(leader))
+                .contains(PROBE);
     }
 
     private boolean reachesMajority(NodeId node) {
@@ -179,7 +210,10 @@ final class Run<S, E, M, G> {
         // Raft's voters may have changed.
         boolean lacksMajority =
                 !spec.equals("raft-complete") && running().stream().noneMatch(this::reachesMajority);
-        return leader().map(node -> " " + node + " leads.")
+        return leaders()
+                        .filter(node -> !isIgnored(node))
+                        .findFirst()
+                        .map(node -> " " + node + " leads.")
                         .orElse(lacksMajority ? " No node can reach a majority." : "")
                 + late;
     }

@@ -107,6 +107,15 @@ class ScenarioTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"zookeeper-old-leader, 30;heal, n2", "multi-paxos-leader, 25;cut n2 n3, n3"})
+    void aDeposedLeaderIsNotNamed(String name, String link, String leader) throws IOException {
+        Scenario<?, ?, ?, ?> scenario =
+                Scenario.of(Committed.scenario(Repository.TRACES.root().resolve("scenarios/" + name + ".txt")));
+        scenario.follow(link);
+        assertEndsWith(" " + leader + " leads.", scenario.take("run"));
+    }
+
     @Test
     void aPrimaryThatWaitsIsNotCalledMissing() {
         Scenario<?, ?, ?, ?> scenario = Scenario.afresh("primary-backup", 3);
