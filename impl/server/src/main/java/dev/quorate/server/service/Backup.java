@@ -28,8 +28,11 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
     /** "QBKP". */
     public static final int MAGIC = 0x51424b50;
 
-    /** The version of the format. Increase it with each change. Version 3 adds the silent sessions, 4 the time. */
-    public static final int VERSION = 4;
+    /**
+     * The version of the format. Increase it with each change. Version 3 adds the silent sessions, 4 the time, and 5 a hash
+     * of the snapshot's checksums.
+     */
+    public static final int VERSION = 5;
 
     public static final int BLOCK = 512;
 

@@ -17,6 +17,7 @@ public final class RecordReader {
     private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES).limit(0);
     private long offset;
     private long records;
+    private int checksums;
     private boolean ended;
 
     /**
@@ -66,10 +67,14 @@ public final class RecordReader {
         check((int) crc.getValue() == checksum, "a block does not match its checksum");
         offset += RecordWriter.HEADER_BYTES + (long) buffer.remaining();
         if (length == 0) {
-            check(buffer.getLong() == records, "records are missing");
+            // Earlier releases wrote 0.
+            int expected = buffer.getInt();
+            check(buffer.getInt() == (int) records, "records are missing");
+            check(expected == 0 || expected == checksums, "a block is from another file, or in the wrong place");
             check(in.read(ByteBuffer.allocate(1)) < 0, "there is something after the end");
             ended = true;
         }
+        checksums = RecordWriter.chain(checksums, checksum);
         return length > 0;
     }
 

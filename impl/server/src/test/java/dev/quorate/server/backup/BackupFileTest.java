@@ -158,9 +158,9 @@ class BackupFileTest {
         }
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
             out.writeInt(Backup.MAGIC);
-            out.writeInt(5);
+            out.writeInt(6);
         }
-        assertRefused("has format 5, but this release reads formats up to 4", Site.run(2, "snapshot", "verify", file));
+        assertRefused("has format 6, but this release reads formats up to 5", Site.run(2, "snapshot", "verify", file));
     }
 
     /** A watch from the backup's own revision would neither get the events of it, nor hear that they are gone. */

@@ -64,7 +64,7 @@ class HandshakeTest {
         assertRefused(
                 new Frame(FrameType.HELLO, later),
                 Refusal.Reason.VERSION,
-                "expected frames of version 10, found version 11");
+                "expected frames of version 11, found version 12");
     }
 
     @Test

@@ -84,6 +84,21 @@ class RecordReaderTest {
         assertRefused("a record has a wrong length", block(-1, 0, 0, 0));
     }
 
+    /** A disk has lost a write, and shows what an older file had at that place. */
+    @Test
+    void anIntactBlockOfAnotherFileIsNoticedAtEachPlace() throws IOException {
+        byte[] own = written(List.of(BLOCK, BLOCK, BLOCK));
+        int[] contents = new int[Integer.BYTES + BLOCK];
+        Arrays.setAll(contents, at -> own[8 + at]);
+        contents[contents.length - 1] = 1;
+        byte[] foreign = block(contents);
+        for (int place = 0; place < 3; place++) {
+            byte[] mixed = own.clone();
+            System.arraycopy(foreign, 0, mixed, place * foreign.length, foreign.length);
+            assertRefused("a block is from another file, or in the wrong place", mixed);
+        }
+    }
+
     /** A backup may come through a pipe. */
     @Test
     void aHeaderMayArriveInPieces() throws IOException {

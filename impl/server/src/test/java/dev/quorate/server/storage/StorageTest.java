@@ -446,9 +446,9 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 8", "format 9"));
+        Files.writeString(identity, text.replace("format 9", "format 10"));
         assertTrue(
-                refused(IDENTITY).startsWith(identity + " has format 9, but this release reads format 8; start the"));
+                refused(IDENTITY).startsWith(identity + " has format 10, but this release reads format 9; start the"));
         Files.writeString(identity, text);
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);
