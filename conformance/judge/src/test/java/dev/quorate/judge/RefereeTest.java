@@ -293,6 +293,14 @@ class RefereeTest {
     }
 
     @Test
+    void anEmptyLogMayEndWithANegativeTerm() {
+        asks(1, 1, 0, -1);
+        votes(2, 1, 1);
+        sends(1, 2, new AppendEntries(1, 0, -1, List.of(A), 0));
+        assertBroken();
+    }
+
+    @Test
     void anEntryThatComesBackToItsFormerLeaderDoesNotSpoilAWaitingVote() {
         n1LeadsWith();
         stores(1, new BufferLog(1, List.of(A)));

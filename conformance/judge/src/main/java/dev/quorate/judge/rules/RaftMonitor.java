@@ -129,7 +129,9 @@ final class RaftMonitor implements Monitor {
             if (m.lastLogIndex() < 0) {
                 throw new IllegalArgumentException("an empty log ends at the index 0");
             }
-            claim(n, checkTerm(m.term()), new Position(m.lastLogTerm(), m.lastLogIndex()));
+            // The paper gives an empty log no last term, and many write -1 for that.
+            long lastTerm = m.lastLogIndex() == 0 ? Math.max(0, m.lastLogTerm()) : m.lastLogTerm();
+            claim(n, checkTerm(m.term()), new Position(lastTerm, m.lastLogIndex()));
         } else if (message instanceof RaftFacts.Vote m) {
             vote(n, to, checkTerm(m.term()));
         } else if (message instanceof RaftFacts.Promise m) {
