@@ -539,6 +539,18 @@ class RefereeTest {
     }
 
     @Test
+    void firstEntriesAreNoPendingChange() {
+        beginWith(Design.FIRST_ENTRIES);
+        referee.expect(new Event(Verb.START, 1, 0), 1);
+        stores(1, new StoreLog(1, List.of(Entry.config(1, List.of(1, 2)), Entry.config(1, List.of(1, 2, 3)))));
+        referee.expect(new Event(Verb.TICK, 1, 0), 2);
+        asks(1, 2, 2, 1);
+        votes(2, 1, 2);
+        stores(1, new StoreLog(3, List.of(new Entry(2, "", List.of(1, 2), List.of(1, 2, 3)))));
+        assertBroken();
+    }
+
+    @Test
     void aNodeWithoutADiskMustStillKeepItsEntries() {
         beginWith(Design.NO_DISK);
         sends(1, 2, new RequestVote(1, 0, 0));

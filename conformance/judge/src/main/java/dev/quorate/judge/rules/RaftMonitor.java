@@ -325,6 +325,10 @@ final class RaftMonitor implements Monitor {
         }
         checkClaim(n, term, log);
         Leader leader = rules.lead(n.id, term, log);
+        if (leader.since <= firstEntries.length()) {
+            // The first entries may add the voters one by one. That is no change which has to be committed.
+            leader.since = 0;
+        }
         if (needsOwnVote) {
             // Where a coordinator appoints the leader, only the term must be on disk.
             gives(n, nodes.stream().anyMatch(voter -> voter.hasPromised(ANYBODY, term)) ? ANYBODY : n.id, term);
