@@ -56,14 +56,19 @@ final class Hints {
         Step<Node, Message> spec;
         Node expected;
         try {
-            spec = raft.step(before, event);
+            spec = raft.step(
+                    before,
+                    event instanceof Event.Receive receive
+                            ? new Event.Receive(receive.node(), withTermZero(receive.message()))
+                            : event);
             expected = withChoices(before, event, after, spec.state())
                     .withCommitIndex(commitIndex(raft, before, event, after, spec.state()));
         } catch (RuntimeException e) {
             // The student uses the fields in a way of their own, so the spec has no step here.
             return;
         }
-        List<Message> sent = letters.stream().map(StudentNode.Sent::message).toList();
+        List<Message> sent =
+                letters.stream().map(letter -> withTermZero(letter.message())).toList();
         List<Message> lawful = new ArrayList<>(spec.messages());
         boolean maySkip =
                 event instanceof Event.SendAppendEntries beat && busy.remove(new Link(beat.node(), beat.peer()));
@@ -84,6 +89,16 @@ final class Hints {
         if (!expected.equals(after) || !theirs.equals(ours)) {
             note(before, event, countsMore(after, expected), fields(after, theirs), fields(expected, ours));
         }
+    }
+
+    /** The paper gives index 0 no term. Our Raft writes 0 for that, and many students write -1. */
+    private static Message withTermZero(Message message) {
+        if (message instanceof Message.RequestVote m && m.lastLogIndex() == 0 && m.lastLogTerm() < 0) {
+            return new Message.RequestVote(m.from(), m.to(), m.term(), 0, 0);
+        } else if (message instanceof Message.AppendEntries m && m.prevLogIndex() == 0 && m.prevLogTerm() < 0) {
+            return new Message.AppendEntries(m.from(), m.to(), m.term(), 0, 0, m.entries(), m.leaderCommit());
+        }
+        return message;
     }
 
     private void note(Node before, Event event, boolean isDoubt, Map<String, String> theirs, Map<String, String> ours) {

@@ -173,6 +173,16 @@ class ExerciseTest {
         assertPasses(variant, 2_000, ELECTIONS);
     }
 
+    @Test
+    void indexZeroMayHaveANegativeTerm() throws IOException {
+        Variant variant = Variant.of("-1", "termAt(lastLogIndex())));", "lastTerm(log.size())));")
+                .and("lastTerm = termAt(", "lastTerm = lastTerm(")
+                .and("prev, termAt(prev)", "prev, lastTerm(prev)")
+                .and("termAt(index) != m.prevLogTerm()", "lastTerm(index) != m.prevLogTerm()")
+                .and("extends Node {", "$0 int lastTerm(int index) { return index == 0 ? -1 : termAt(index); }");
+        assertPasses(variant, 2_000, ELECTIONS, REPLICATION);
+    }
+
     static List<Variant> correct() {
         return Variant.CORRECT;
     }
