@@ -81,7 +81,9 @@ final class Run<S, E, M, G> {
         while (shown < MOST_STEPS) {
             boolean mustGoOn = !hasChanged || (hasLog && awaitsElection());
             Optional<Choice<E, M>> next = clock.next(PATIENCE);
-            if (next.isEmpty() || steps.size() > shown + MOST_IDLE_STEPS || (!mustGoOn && isCalm())) {
+            if (next.isEmpty()
+                    || steps.size() > shown + MOST_IDLE_STEPS
+                    || (!mustGoOn && isCalm() && !leadsInVain())) {
                 return (hasChanged
                                 ? "The cluster has settled: no node has changed for a while."
                                 : "No node changes by itself.")
@@ -142,6 +144,11 @@ final class Run<S, E, M, G> {
                         .anyMatch(node ->
                                 cluster.isCut(leader, node) && !timedOut.contains(node) && clock.mayTimeOut(node)))
                 .orElseGet(() -> running().stream().anyMatch(this::reachesMajority));
+    }
+
+    /** Whether there are leaders, but none can commit. That is costly to find out, so a run asks only before it stops. */
+    private boolean leadsInVain() {
+        return hasLog && leaders().findAny().isPresent() && leaders().allMatch(this::isIgnored);
     }
 
     /** The nodes that take requests for the log, and can reach a majority that has not hung up. */

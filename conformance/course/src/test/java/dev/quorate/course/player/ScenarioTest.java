@@ -116,6 +116,15 @@ class ScenarioTest {
         assertEndsWith(" " + leader + " leads.", scenario.take("run"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"paxos-gap, 12", "zookeeper-old-leader, 40;run;heal n1 *"})
+    void aRunGoesOnUntilALeaderCanCommit(String name, String link) throws IOException {
+        Scenario<?, ?, ?, ?> scenario =
+                Scenario.of(Committed.scenario(Repository.TRACES.root().resolve("scenarios/" + name + ".txt")));
+        scenario.follow(link);
+        assertEndsWith(" leads.", scenario.take("run"));
+    }
+
     @Test
     void aPrimaryThatWaitsIsNotCalledMissing() {
         Scenario<?, ?, ?, ?> scenario = Scenario.afresh("primary-backup", 3);

@@ -190,7 +190,9 @@ public final class Clock<S, E, M> {
         while (pending.isEmpty() && now() < end) {
             if (!due.isEmpty()) {
                 AtNode<E, M> event = due.remove();
-                if (oracle.allows(event, cluster) && cluster.hasEffect(event)) {
+                if (!oracle.allows(event, cluster)) {
+                    askAgain(event.node());
+                } else if (cluster.hasEffect(event)) {
                     return Optional.of(event);
                 }
                 stepped(event, cluster.state(event.node()));
@@ -200,5 +202,12 @@ public final class Clock<S, E, M> {
             }
         }
         return pending;
+    }
+
+    /** If the oracle has refused each leader that a node's timers have named, the node would otherwise look for ever. */
+    private void askAgain(NodeId node) {
+        if (running(node).isEmpty()) {
+            timing.started(timers.get(node));
+        }
     }
 }
