@@ -81,9 +81,7 @@ final class Run<S, E, M, G> {
         while (shown < MOST_STEPS) {
             boolean mustGoOn = !hasChanged || (hasLog && awaitsElection());
             Optional<Choice<E, M>> next = clock.next(PATIENCE);
-            if (next.isEmpty()
-                    || steps.size() > shown + MOST_IDLE_STEPS
-                    || (!mustGoOn && isCalm() && !leadsInVain())) {
+            if (next.isEmpty() || steps.size() > shown + MOST_IDLE_STEPS || (!mustGoOn && isCalm() && !leadsInVain())) {
                 return (hasChanged
                                 ? "The cluster has settled: no node has changed for a while."
                                 : "No node changes by itself.")

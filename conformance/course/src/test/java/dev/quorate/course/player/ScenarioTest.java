@@ -110,19 +110,26 @@ class ScenarioTest {
     @ParameterizedTest
     @CsvSource({"zookeeper-old-leader, 30;heal, n2", "multi-paxos-leader, 25;cut n2 n3, n3"})
     void aDeposedLeaderIsNotNamed(String name, String link, String leader) throws IOException {
-        Scenario<?, ?, ?, ?> scenario =
-                Scenario.of(Committed.scenario(Repository.TRACES.root().resolve("scenarios/" + name + ".txt")));
-        scenario.follow(link);
-        assertEndsWith(" " + leader + " leads.", scenario.take("run"));
+        assertEndsWith(" " + leader + " leads.", runAfter(name, link));
     }
 
     @ParameterizedTest
     @CsvSource({"paxos-gap, 12", "zookeeper-old-leader, 40;run;heal n1 *"})
     void aRunGoesOnUntilALeaderCanCommit(String name, String link) throws IOException {
+        assertEndsWith(" leads.", runAfter(name, link));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zab-recovery, 35;cut n2 n3", "zab-two-epochs, 18;timeout n2"})
+    void aNodeOfZabGoesOnLookingUntilTheOracleNamesALeader(String name, String link) throws IOException {
+        assertEndsWith(" leads.", runAfter(name, link));
+    }
+
+    private static String runAfter(String name, String link) throws IOException {
         Scenario<?, ?, ?, ?> scenario =
                 Scenario.of(Committed.scenario(Repository.TRACES.root().resolve("scenarios/" + name + ".txt")));
         scenario.follow(link);
-        assertEndsWith(" leads.", scenario.take("run"));
+        return scenario.take("run");
     }
 
     @Test
