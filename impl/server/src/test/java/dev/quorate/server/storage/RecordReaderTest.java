@@ -99,6 +99,16 @@ class RecordReaderTest {
         }
     }
 
+    /** Another release must compute the same hash. Before there was one, its place held 0. */
+    @Test
+    void theEndsOfEarlierReleasesAreRead() throws IOException {
+        byte[] file = written(List.of(BLOCK, BLOCK));
+        int checksum = ByteBuffer.wrap(file).getInt(4);
+        assertEquals(31 * checksum + checksum, ByteBuffer.wrap(file).getInt(file.length - 8));
+        System.arraycopy(block(0, 0, 0, 0, 0, 0, 0, 2), 4, file, file.length - 12, 12);
+        assertEquals(List.of(BLOCK, BLOCK), read(file));
+    }
+
     /** A backup may come through a pipe. */
     @Test
     void aHeaderMayArriveInPieces() throws IOException {
