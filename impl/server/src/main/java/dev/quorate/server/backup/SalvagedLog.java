@@ -22,6 +22,7 @@ final class SalvagedLog<N, E> {
     private N beforeDamage;
     private long lastToStay = Long.MAX_VALUE;
     private Optional<N> withLaterRecords = Optional.empty();
+    private Optional<RuntimeException> nonsense = Optional.empty();
 
     SalvagedLog(ProtocolAdapter<N, E, ?> adapter, NodeId id) {
         this.adapter = adapter;
@@ -30,8 +31,22 @@ final class SalvagedLog<N, E> {
     }
 
     void replay(ByteBuffer record) {
-        beforeDamage = adapter.codec().replayAll(beforeDamage, new Decoder(record.duplicate()));
-        lastToStay = adapter.codec().lastToStay(lastToStay, new Decoder(record));
+        try {
+            if (nonsense.isEmpty()) {
+                beforeDamage = adapter.codec().replayAll(beforeDamage, new Decoder(record.duplicate()));
+                lastToStay = adapter.codec().lastToStay(lastToStay, new Decoder(record));
+            }
+        } catch (Decoder.MalformedException | IllegalArgumentException e) {
+            nonsense = Optional.of(e);
+        }
+    }
+
+    /**
+     * Why a record was left out, with all that follow it. It may be in a block of an older file, which only the end of the
+     * checkpoint shows.
+     */
+    Optional<RuntimeException> nonsense() {
+        return nonsense;
     }
 
     void replayBehindDamage(ByteBuffer record) {

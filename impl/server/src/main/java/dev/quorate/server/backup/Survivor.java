@@ -81,6 +81,12 @@ public final class Survivor {
         NodeId id = new NodeId(identity.node());
         SalvagedLog<N, E> records = new SalvagedLog<>(adapter, id);
         isDamaged = !folder.replay(records::replay, records::replayBehindDamage, report);
+        records.nonsense().ifPresent(why -> {
+            if (!isDamaged) {
+                throw why;
+            }
+            say("LOST: also all records from one that makes no sense: %s", why.getMessage());
+        });
         N node = records.node();
         Status log = adapter.log().status(id, node);
         say(

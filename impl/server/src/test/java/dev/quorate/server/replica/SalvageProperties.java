@@ -141,6 +141,32 @@ class SalvageProperties {
         }
     }
 
+    /** Only the end of the file shows that a block is in the wrong place. */
+    @Property
+    void aCheckpointWithExchangedBlocksHidesNoSnapshot(@ForAll TestAdapters protocol) throws IOException {
+        Replica.Options options = new Replica.Options(4096, 4 << 20, 20_000, 4_000, 1_500, 256 << 10);
+        try (Replicas replicas = new Replicas(protocol, options, 1)) {
+            for (int i = 0; i < 30; i++) {
+                replicas.apply(replicas.put("k" + i % 4, "v".repeat(70_000)));
+            }
+            replicas.pass(SECOND);
+            MemoryDisk disk = replicas.disk(replicas.id(replicas.leader()));
+            Path checkpoint = DATA.resolve(disk.list(DATA).stream()
+                    .filter(name -> name.contains("checkpoint"))
+                    .findFirst()
+                    .orElseThrow());
+            ByteBuffer old = ByteBuffer.wrap(text(disk, checkpoint).getBytes(ISO_8859_1));
+            int first = FileHeader.CHECKPOINT.bytes();
+            int second = first + Long.BYTES + old.getInt(first);
+            int length = Long.BYTES + old.getInt(second);
+            try (DiskFile file = disk.open(checkpoint)) {
+                file.write(old.slice(second, length), first);
+                file.write(old.slice(first, second - first), first + length);
+            }
+            assertContains(intactSnapshots(disk).get(0), disk, "exchanged blocks");
+        }
+    }
+
     private static String text(MemoryDisk disk, Path path) throws IOException {
         try (DiskFile file = disk.open(path)) {
             byte[] bytes = new byte[(int) file.size()];
