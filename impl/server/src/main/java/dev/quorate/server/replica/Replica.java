@@ -333,7 +333,7 @@ public final class Replica<S, E, M> implements Turns {
         write(now);
         driver.release();
         apply();
-        scrubber.turn(now, helping && compaction.hasFailed() && hasDamagedSnapshot(driver.state()));
+        scrubber.turn(now, coreLeads(), helping && compaction.hasFailed() && hasDamagedSnapshot(driver.state()));
         report();
         long next = nextOwnTurn(now);
         for (Service service : services) {
@@ -507,8 +507,7 @@ public final class Replica<S, E, M> implements Turns {
         boolean isInterrupted =
                 canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader);
         complaints.look(now, status, isInterrupted, stalls.isReady());
-        // The status shows a resignation only when the disk has caught up.
-        boolean leads = driver.status().leader().equals(Optional.of(self));
+        boolean leads = coreLeads();
         if (stalls.leadsTooLongWithoutState(now, leads, mustLoad())) {
             resign("it is still loading a snapshot");
         } else if (stalls.mustResign()) {
@@ -520,6 +519,11 @@ public final class Replica<S, E, M> implements Turns {
         }
     }
 
+    /** The {@link #status} shows a resignation only when the disk has caught up. */
+    private boolean coreLeads() {
+        return driver.status().leader().equals(Optional.of(self));
+    }
+
     private boolean writesWaitForSnapshot() {
         return needsSnapshotDisk() && requests.hasCommandsToSubmit();
     }
@@ -527,6 +531,7 @@ public final class Replica<S, E, M> implements Turns {
     private void resign(String why) {
         LOG.warn("{}: resigned as leader at index {}: {}", self, status.commitIndex(), why);
         stalls.resigned();
+        scrubber.resigned();
         driver.step(adapter.log().resign(self));
     }
 
@@ -623,7 +628,10 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private boolean needsSnapshotDisk() {
-        return compaction.isOverdue() || transfers.isSaving() || (canLoad() && !snapshots.isBuildingState());
+        return compaction.isOverdue()
+                || transfers.isSaving()
+                || (canLoad() && !snapshots.isBuildingState())
+                || (compaction.isWriting() && hasDamagedSnapshot(driver.state()));
     }
 
     private void help() {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
@@ -35,7 +36,8 @@ class DamagedSnapshotProperties {
     enum Obstacle {
         SPOILED_AGAIN,
         REFUSED,
-        NO_SPACE
+        NO_SPACE,
+        HANGS
     }
 
     /** @param kept with 0, the snapshot is of the present state, so the new one has the same name */
@@ -59,7 +61,7 @@ class DamagedSnapshotProperties {
         }
     }
 
-    @Property(tries = 30)
+    @Property
     void aLeaderThatCannotReplaceItMakesWay(
             @ForAll TestAdapters protocol, @ForAll Damage damage, @ForAll Obstacle obstacle, @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
@@ -76,6 +78,7 @@ class DamagedSnapshotProperties {
                 case SPOILED_AGAIN -> disk.spoilsSnapshots = file -> damage(disk, file, damage, seed);
                 case REFUSED -> disk.refusesSnapshots = true;
                 case NO_SPACE -> disk.nearlyFull = true;
+                case HANGS -> hangWrites(cluster.at(owner));
             }
             cluster.start(follower);
             assertTrue(cluster.until(() -> cluster.at(follower).value("k").isPresent(), 10 * SECOND));
@@ -150,6 +153,20 @@ class DamagedSnapshotProperties {
             }
             assertEquals(0, cluster.at(owner).replica.status().snapshotIndex());
         }
+    }
+
+    /** A task that writes a snapshot never ends. All others do. */
+    private static void hangWrites(Replicas.Running sick) {
+        sick.beforePiece = () -> {
+            throw new CancellationException();
+        };
+        sick.background = task -> {
+            try {
+                task.run();
+            } catch (CancellationException hangs) {
+                // The replica gets no result.
+            }
+        };
     }
 
     private static Replica.Options options(int kept) {
