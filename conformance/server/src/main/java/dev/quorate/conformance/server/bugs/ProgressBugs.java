@@ -13,6 +13,7 @@ import dev.quorate.server.replica.Compaction;
 import dev.quorate.server.replica.DiskHealth;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.SnapshotReference;
+import dev.quorate.server.replica.SnapshotScrubber;
 import dev.quorate.server.replica.SnapshotStore;
 import dev.quorate.server.replica.StalledLeaderCheck;
 import dev.quorate.zab.Zxid;
@@ -165,4 +166,13 @@ public final class ProgressBugs {
             method = "suspect",
             simulate = "raft bit-rot=1")
     public static void rottenSnapshot(SnapshotReference snapshot) {}
+
+    @Bug(
+            value = "A leader whose disk spoils each snapshot stays, and a healthy follower never catches up.",
+            in = SnapshotScrubber.class,
+            method = "mustResign",
+            simulate = "raft bit-rot=2")
+    public static boolean rottenLeaderStays() {
+        return false;
+    }
 }

@@ -243,7 +243,10 @@ public final class ClusterSimulation {
         return new SickServers(cluster, faults, writers, () -> addClient(Workload.ALL, cluster::anyServer));
     }
 
-    /** Each quorum needs a server that lacks the leader's snapshot. So no write can lead to the next snapshot. */
+    /**
+     * Each quorum needs a server that lacks the leader's snapshot. So no write can lead to the next snapshot. If the fault
+     * lasts, only another leader can help that server, and so nobody is down.
+     */
     private void withADamagedSnapshot() {
         cluster.advertised = cluster.servers;
         SickServers servers = serversWithWriters();
@@ -252,12 +255,14 @@ public final class ClusterSimulation {
         List<SimulatedServer> others = new ArrayList<>(cluster.servers);
         others.remove(owner);
         servers.fallBehind(others.remove(random.nextInt(others.size())).number);
-        owner.damageSnapshots();
-        List<SimulatedServer> down = others.subList(0, cluster.servers.size() - cluster.majority());
+        boolean lasts = environment.settings.get(ServerSettings.BIT_ROT) > 1;
+        owner.damageSnapshots(lasts);
+        List<SimulatedServer> down = others.subList(0, lasts ? 0 : cluster.servers.size() - cluster.majority());
         down.forEach(server -> server.switchOff(true));
         faults.tell(
                 "damaged snapshots",
-                "a bit flips in each snapshot of %s; down: %s".formatted(owner.id, Faults.names(down)));
+                "a bit flips in each snapshot of %s%s"
+                        .formatted(owner.id, lasts ? ", also in later ones" : "; down: " + Faults.names(down)));
         demandAWrite();
         withAllServers();
     }

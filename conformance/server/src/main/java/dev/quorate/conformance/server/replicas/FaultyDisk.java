@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 
 /**
  * A disk in memory that can fail in any step. It keeps only what {@link Disk} promises. Each change is a step, so a run
@@ -35,6 +36,7 @@ public final class FaultyDisk implements Disk {
     private long capacity = Long.MAX_VALUE;
     private boolean hasRunOut;
     private volatile IntConsumer beforeRead = bytes -> {};
+    private Predicate<Path> isSpoiled = file -> false;
     private long steps;
     private int life;
     private boolean down;
@@ -141,6 +143,16 @@ public final class FaultyDisk implements Disk {
         existing(file).corrupt(at, mask);
     }
 
+    /** Flips any one bit of a file without an error. */
+    synchronized void spoil(Path file) {
+        corrupt(file, random.nextInt(existing(file).size()), 1 << random.nextInt(Byte.SIZE));
+    }
+
+    /** From now on, spoils each file that is renamed from this path. */
+    synchronized void spoilEach(Path unfinished) {
+        isSpoiled = unfinished::equals;
+    }
+
     private FaultyFile existing(Path file) {
         return Optional.ofNullable(files.get(file))
                 .orElseThrow(() -> new IllegalArgumentException("no such file: " + file));
@@ -182,6 +194,9 @@ public final class FaultyDisk implements Disk {
             throw new NoSuchFileException(from.toString());
         }
         step("rename " + from, true);
+        if (isSpoiled.test(from)) {
+            spoil(from);
+        }
         FaultyFile file = files.remove(from);
         files.put(to, file);
         unforced.rename(from, to, file);

@@ -48,7 +48,10 @@ public final class ServerSettings {
     public static final Setting LATENCY =
             new Setting("latency", 0, 1, "1 if the message delays of requests are counted when all faults have ended");
     public static final Setting BIT_ROT = new Setting(
-            "bit-rot", 0, 1, "with compact-every above 0 and three or more servers: 1 if a needed snapshot is damaged");
+            "bit-rot",
+            0,
+            2,
+            "with compact-every above 0 and three or more servers: 1 if a needed snapshot is damaged, 2 if all later ones are, too");
     public static final Setting FSYNC =
             new Setting("fsync", 0, 1e6, "longest usual time for an fsync, until the faults end");
     public static final Setting WATCHERS =

@@ -347,14 +347,16 @@ final class SimulatedServer {
         durability = new Durability();
     }
 
-    /** Flips one bit in each complete snapshot. */
-    void damageSnapshots() {
+    /** Flips one bit in each complete snapshot; if the fault lasts, also in each that the server writes later. */
+    void damageSnapshots(boolean lasts) {
         Path folder = FOLDER.resolve("snapshots");
         for (String name : disk.list(folder)) {
             if (Character.isDigit(name.charAt(0))) {
-                Path file = folder.resolve(name);
-                disk.corrupt(file, random.nextInt(disk.bytes(file).length), 1 << random.nextInt(Byte.SIZE));
+                disk.spoil(folder.resolve(name));
             }
+        }
+        if (lasts) {
+            disk.spoilEach(folder.resolve("written"));
         }
     }
 

@@ -69,7 +69,7 @@ final class Swarm {
         fill(ServerSettings.SMALL_DISKS, oneOf(0, 0, 0, 1));
         fill(ServerSettings.LOCKERS, oneOf(0, 0, 2, 3));
         fill(ServerSettings.LATENCY, oneOf(0, 0, 0, 1));
-        fill(ServerSettings.BIT_ROT, oneOf(0, 0, 0, 1));
+        fill(ServerSettings.BIT_ROT, oneOf(0, 0, 0, 1, 0, 0, 0, 2));
         fill(ServerSettings.FSYNC, oneOf(0, 0, 5, 50));
         fill(ServerSettings.WATCHERS, oneOf(0, 2));
         if (!drawn.settings().equals(ServerSettings.ALL)
