@@ -24,7 +24,7 @@ public interface Adapter {
         return Traits.of(Traits.Delivery.DATAGRAMS, Traits.Feature.RESTARTS);
     }
 
-    /** Advances the node's clock by about one heartbeat interval. Draw election timeouts from at least four values between 2 and 10 ticks. */
+    /** Advances the node's clock by about one heartbeat interval. Draw election timeouts from at least four values between 3 and 10 ticks. */
     void tick() throws Exception;
 
     /** A message arrives. It is the object that the sender gave to {@link Host#send}. */

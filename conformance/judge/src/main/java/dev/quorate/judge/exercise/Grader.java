@@ -123,7 +123,11 @@ public final class Grader {
     }
 
     private static void show(List<String> report, String label, Example example) {
-        add(report, label, example.what() + "\nsee " + example.page());
+        // The judge names the calls of an adapter, which the student does not see.
+        String what = example.what()
+                .replace("in \"propose\"", "in clientRequest")
+                .replace("in \"tick\"", "in timeout or sendAppendEntries");
+        add(report, label, what + "\nsee " + example.page());
     }
 
     /** Plays a failure again, and adds how it differs from the paper and what the code prints. */

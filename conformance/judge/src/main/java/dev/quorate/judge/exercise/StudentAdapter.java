@@ -92,7 +92,8 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
     }
 
     private void resetTimer() {
-        ticksToElection = 2 + host.random().nextInt(4);
+        // A leader may skip one heartbeat if it has just sent entries.
+        ticksToElection = 3 + host.random().nextInt(4);
     }
 
     @Override

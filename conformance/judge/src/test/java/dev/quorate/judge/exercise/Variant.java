@@ -88,6 +88,15 @@ record Variant(String name, List<Patch> patches) {
                     "copies are in a field of its own",
                     "extends Node {",
                     "$0 java.util.Map<String, Integer> matchIndex = new java.util.HashMap<>();"),
+            of(
+                            "no heartbeat on a busy link",
+                            "extends Node {",
+                            "$0 java.util.Set<String> busy = new java.util.HashSet<>();")
+                    .and(
+                            "log.add(new Entry(currentTerm, command));",
+                            "$0 busy.clear(); peers.forEach(this::sendAppendEntries); busy.addAll(peers);")
+                    .and("void sendAppendEntries(String peer) {", "$0 if (busy.remove(peer)) return;")
+                    .and("role = Role.LEADER;", "$0 busy.clear();"),
             DECREMENT.and(ONE_ENTRY),
             of(
                             "an old message lowers commitIndex",
