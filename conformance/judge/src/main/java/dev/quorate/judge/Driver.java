@@ -20,6 +20,32 @@ import java.util.stream.Stream;
 final class Driver {
     private static final int REST_TICKS = 40;
 
+    /**
+     * Situations that random events reach too rarely. A run has one if its seed is a multiple of that one's number. The
+     * numbers have no common factor, so all combinations occur. No random value is drawn, so a new twist leaves the other
+     * runs as they were recorded.
+     */
+    private enum Twist {
+        /** A minority is missing from the first step on. */
+        COLD_START(25),
+        /** A minority is lost after a long calm. */
+        REST(19),
+        RESTARTED_FOLLOWER(17, Feature.RESTARTS),
+        READ_BEHIND(13, Feature.READS),
+        TRANSFER(11, Feature.TRANSFERS),
+        CATCH_UP(7, Feature.SNAPSHOTS);
+
+        private final int oneIn;
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final List<Feature> needs;
+
+        Twist(int oneIn, Feature... needs) {
+            this.oneIn = oneIn;
+            this.needs = List.of(needs);
+        }
+    }
+
     final JudgedRun run;
     private final SplittableRandom random;
 
@@ -78,35 +104,7 @@ final class Driver {
         Setup setup = new Setup(Math.min(voters + spare, Traits.MAX_NODES), voters, random.nextInt(1_000_000));
         JudgedRun played = new JudgedRun(subject, setup).play(run -> {
             Driver driver = new Driver(run, random, hasOneClock);
-            int steps = setup.nodes() * (100 << random.nextInt(3));
-            // Some clusters lack a minority from their first step on, and some lose it after a long calm.
-            boolean isCold = setup.seed() % 25 == 0;
-            boolean rests = setup.seed() % 19 == 0;
-            if (!isCold) {
-                if (traits.has(Feature.READS) && setup.seed() % 13 == 0) {
-                    new Episodes(driver).readBehind();
-                }
-                driver.causeFaults(steps);
-            }
-            if (!ignored.contains(CommonRule.PROGRESS) && run.referee().isMonitoring()) {
-                if (rests) {
-                    driver.rest();
-                }
-                boolean handsOver = traits.has(Feature.TRANSFERS) && setup.seed() % 11 == 0;
-                if (handsOver) {
-                    driver.beginTransfer();
-                } else if (traits.has(Feature.SNAPSHOTS) && setup.seed() % 7 == 0) {
-                    new Episodes(driver).beginCatchingUp();
-                } else if (traits.has(Feature.RESTARTS) && setup.seed() % 17 == 0 && !isCold) {
-                    // A new command would tell the follower what is committed, so the clients pause at once.
-                    new Episodes(driver).restartFollower();
-                    Recovery.demand(run, new Ending(!ignored.contains(CommonRule.IDLE), Fault.DOWN, 0));
-                    return;
-                }
-                Recovery.demand(run, driver.ending(ignored, isCold || rests || handsOver ? 0.8 : 0.25));
-            } else {
-                Recovery.allow(run);
-            }
+            driver.play(setup.nodes() * (100 << random.nextInt(3)), ignored);
         });
         // If it also stalls after a plain ending, then neither the minority nor the pause is to blame.
         return stall(played)
@@ -114,6 +112,39 @@ final class Driver {
                 .map(noted -> played.scenario(noted).with(Ending.PLAIN).play(subject))
                 .filter(plain -> stall(plain).isPresent())
                 .orElse(played);
+    }
+
+    /** An opening, the faults, a situation in which they end, and then the demand for progress. */
+    private void play(int steps, Set<Rule> ignored) {
+        boolean isCold = has(Twist.COLD_START);
+        if (!isCold) {
+            if (has(Twist.READ_BEHIND)) {
+                new Episodes(this).readBehind();
+            }
+            causeFaults(steps);
+        }
+        if (ignored.contains(CommonRule.PROGRESS) || !run.referee().isMonitoring()) {
+            Recovery.allow(run);
+            return;
+        }
+        if (has(Twist.REST)) {
+            rest();
+        }
+        if (has(Twist.TRANSFER)) {
+            beginTransfer();
+        } else if (has(Twist.CATCH_UP)) {
+            new Episodes(this).beginCatchingUp();
+        } else if (has(Twist.RESTARTED_FOLLOWER) && !isCold) {
+            // A new command would tell the follower what is committed, so the clients pause at once.
+            new Episodes(this).restartFollower();
+            Recovery.demand(run, new Ending(!ignored.contains(CommonRule.IDLE), Fault.DOWN, 0));
+            return;
+        }
+        Recovery.demand(run, ending(ignored, isCold || has(Twist.REST) || has(Twist.TRANSFER) ? 0.8 : 0.25));
+    }
+
+    private boolean has(Twist twist) {
+        return run.setup().seed() % twist.oneIn == 0 && twist.needs.stream().allMatch(run.traits()::has);
     }
 
     private void causeFaults(int steps) {
