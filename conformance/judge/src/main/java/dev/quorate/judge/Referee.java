@@ -96,6 +96,9 @@ final class Referee {
     private int leaseAnswers;
     private int restores;
 
+    /** Without one, a restored state is only a state machine that has survived a restart. */
+    private boolean hasSnapshot;
+
     /** The configurations that were committed, in order. */
     private final List<Config> committedConfigs = new ArrayList<>();
 
@@ -256,6 +259,8 @@ final class Referee {
             write.entries().stream()
                     .filter(entry -> entry.term() > latestTerm)
                     .forEach(entry -> leads(node, entry.term()));
+        } else if (fact instanceof Fact.Stored stored && stored.write() instanceof RaftFacts.StoreSnapshot) {
+            hasSnapshot |= !isStarting;
         } else if (fact instanceof Fact.Applied) {
             applying |= NodeSet.of(node);
         } else if (fact instanceof Fact.Restored state) {
@@ -491,7 +496,7 @@ final class Referee {
             case REPLIES -> succeeded().size();
             case READS -> answers - leaseAnswers;
             case LEASES -> leaseAnswers;
-            case SNAPSHOTS -> restores;
+            case SNAPSHOTS -> hasSnapshot ? restores : 0;
             case MEMBERSHIP -> monitor.configs().size() - 1;
             case RESTARTS, TRANSFERS, SICK_MINORITY -> 0;
         };

@@ -9,6 +9,7 @@ import dev.quorate.judge.rules.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -116,6 +117,10 @@ final class Search {
     private final Map<String, Integer> names = new HashMap<>();
     private final Set<Integer> sizes = new TreeSet<>();
     private final List<String> untested = new ArrayList<>();
+
+    /** Their effect does not show. So it must be enough that some run has asked for them. */
+    private final Set<Feature> unasked = EnumSet.of(Feature.RESTARTS, Feature.TRANSFERS);
+
     private boolean isExamining;
 
     Search(Judge settings, Subject declared) {
@@ -174,7 +179,9 @@ final class Search {
         Traits traits = subject.traits();
         List<String> leftOut = new ArrayList<>();
         for (Feature feature : Feature.values()) {
-            if (!traits.has(feature) || (feature == Feature.SICK_MINORITY && !counts.containsKey(SICK))) {
+            if (!traits.has(feature)
+                    || unasked.contains(feature)
+                    || (feature == Feature.SICK_MINORITY && !counts.containsKey(SICK))) {
                 leftOut.add(feature.name().toLowerCase(Locale.ROOT));
             }
         }
@@ -231,6 +238,7 @@ final class Search {
     private void count(JudgedRun run) {
         Referee referee = run.referee();
         counts.merge("runs", 1L, Long::sum);
+        run.events().forEach(event -> event.verb().feature().ifPresent(unasked::remove));
         counts.merge("steps", (long) run.steps(), Long::sum);
         counts.merge("leaders", (long) referee.leaders(), Long::sum);
         counts.merge("commands applied", (long) referee.applied().size(), Long::sum);

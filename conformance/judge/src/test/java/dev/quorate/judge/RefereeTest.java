@@ -122,6 +122,20 @@ class RefereeTest {
     }
 
     @Test
+    void aVoteMayAnswerARequestFromBeforeARestartButElectsNoShorterLog() {
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        stores(3, new BufferLog(1, List.of(A)));
+        sends(3, 2, new RequestVote(2, 1, 1));
+        referee.expect(new Event(Verb.RESTART, 3, 0), 2);
+        asks(3, 2, 0, 0);
+        votes(2, 3, 2);
+        assertBroken();
+        sends(3, 2, new Heartbeat(2, 0));
+        assertBroken("Elected");
+    }
+
+    @Test
     void aFetchAcknowledgesOnlyIfTheLeaderHasItsEntry() {
         n1LeadsWith(A);
         sends(2, 1, new Fetch(1, 1, 7));
@@ -683,6 +697,16 @@ class RefereeTest {
         saw(1, new Fact.Applied(1, "c1"));
         saw(2, new Fact.Applied(2, "c2"));
         assertBroken("AppliesCommitted", "Agreement");
+    }
+
+    @Test
+    void aStateThatSurvivesARestartShowsNoSnapshot() {
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        saw(2, new Fact.Restored(1));
+        assertEquals(0, referee.uses(Traits.Feature.SNAPSHOTS));
+        stores(2, new StoreSnapshot(1, 1));
+        assertEquals(1, referee.uses(Traits.Feature.SNAPSHOTS));
     }
 
     @Test

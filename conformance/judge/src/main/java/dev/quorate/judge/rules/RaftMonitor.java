@@ -43,6 +43,9 @@ final class RaftMonitor implements Monitor {
         /** The end of its log in each term in which it has asked for votes. */
         final Map<Long, Position> claims = new HashMap<>();
 
+        /** For each term in which it has asked with several logs, the best of the earlier ones. */
+        final Map<Long, Position> bestClaims = new HashMap<>();
+
         /** For each term, whom it has promised its support without knowing that candidate's log. */
         final Map<Long, Integer> promises = new HashMap<>();
 
@@ -250,11 +253,12 @@ final class RaftMonitor implements Monitor {
 
     /**
      * A candidate may ask before its term is on disk. After a restart, it can then ask again with another log. The earlier
-     * votes count for that log if the rules allow them.
+     * votes count for that log if the rules allow them. So does a late vote for the first request.
      */
     private void claim(Node n, long term, Position last) {
         Position before = n.claims.put(term, last);
         if (before != null && !before.equals(last)) {
+            n.bestClaims.merge(term, before, (one, other) -> one.reaches(other) ? one : other);
             rules.votesIn(term).stream()
                     .filter(vote -> vote.candidate() == n.id)
                     .forEach(vote -> node(vote.by()).promises.putIfAbsent(term, n.id));
@@ -263,7 +267,7 @@ final class RaftMonitor implements Monitor {
 
     private void vote(Node n, int candidate, long term) {
         Position claim = candidate == ANYBODY ? null : node(candidate).claims.get(term);
-        if (claim != null) {
+        if (claim != null && !fitsOnlyAnEarlierClaim(n, node(candidate), term)) {
             stopAfterLapse(n, term, claim);
             rules.vote(n.id, candidate, term, claim);
         } else {
@@ -274,6 +278,13 @@ final class RaftMonitor implements Monitor {
             n.promises.putIfAbsent(term, candidate);
         }
         gives(n, candidate, term);
+    }
+
+    private boolean fitsOnlyAnEarlierClaim(Node voter, Node candidate, long term) {
+        Position earlier = candidate.bestClaims.get(term);
+        return earlier != null
+                && rules.isUpToDate(earlier, voter.id, term)
+                && !rules.isUpToDate(candidate.claims.get(term), voter.id, term);
     }
 
     /** A vote is lawful if it fits the log that the node really has. The rules cannot go on then, but the earlier breach is to blame. */
