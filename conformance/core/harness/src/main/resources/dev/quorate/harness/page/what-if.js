@@ -221,7 +221,11 @@ class WhatIf extends EventTarget {
         // While steps are played, a button that is replaced between press and release would lose its click.
         if (wanted.innerHTML !== tools.innerHTML) {
             tools.replaceChildren(...wanted.childNodes);
-            [...tools.querySelectorAll("button")].find(({textContent}) => textContent === focused)?.focus({preventScroll: true});
+            if (focused) {
+                // That button may be gone, or disabled. On another one, the next key would make a move.
+                status.tabIndex = -1;
+                ([...tools.querySelectorAll("button:enabled")].find(({textContent}) => textContent === focused) ?? status).focus({preventScroll: true});
+            }
         }
         const words = element("span", {}, this.#status());
         // A screen reader would read the same words again.

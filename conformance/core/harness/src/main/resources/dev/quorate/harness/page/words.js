@@ -147,7 +147,7 @@ function cutInWords(trace, i) {
 
 /** An event that a node, its timer or its client begins. */
 function ofNode(trace, i) {
-    const {type, node, leader, backup, index, member, as} = trace.event(i);
+    const {type, node, leader, backup, index, member, as, peer} = trace.event(i);
     const request = trace.requests.find(({asked}) => asked === i);
     const {sent} = trace.steps[i];
     const name = text(node);
@@ -167,6 +167,10 @@ function ofNode(trace, i) {
         Compact: `${name} replaces its log up to ${text(index)} by a snapshot`,
         ChangeMembership: `${name} changes the membership of ${text(member)} to ${text(as)}`,
         CheckQuorum: `${name} checks whether it has heard from a quorum`,
+        LeaseExpires: `The lease of ${name} expires`,
+        TransferLeadership: `${name} begins to hand over to ${text(peer)}`,
+        AbortTransfer: `${name} gives up handing over`,
+        LoseTail: `${name} restarts, without its entries after ${text(index)}`,
         LookForLeader: `${name} looks for a leader`,
         Decide: `${name} ends its election`,
         Join: `${name} joins a leader`,
