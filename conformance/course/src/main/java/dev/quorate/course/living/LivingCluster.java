@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * NODE NODE} or {@code repair}. A node is one of {@code n1} to {@code n5}, or {@code leader}.
  *
  * <p>Each protocol may elect other leaders. So a {@link #recorded} move names parts, as in a play, and says which part was
- * leading. If another node leads in a replay, the two swap their parts, but only if the same faults have hit them. Each protocol
- * thus meets the same faults, apart from the names of the nodes.
+ * leading. If another node leads in a replay, the two swap their parts, but only if they have the same faults just now. So at each
+ * moment, all protocols have the same faults, apart from the names of the nodes.
  */
 public final class LivingCluster<S, E, M> {
     private static final long MILLISECOND = 1_000;
