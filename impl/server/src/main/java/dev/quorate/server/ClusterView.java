@@ -1,7 +1,7 @@
 package dev.quorate.server;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
@@ -74,9 +74,8 @@ record ClusterView(
 
     @Override
     public boolean wasRemoved(Set<String> names) {
-        var named = Maps.filterKeys(membership.roster().members(), id -> names.contains(id.name()))
-                .values();
-        return !named.isEmpty() && named.stream().allMatch(member -> member.isRemoved());
+        Set<NodeId> named = Sets.filter(membership.roster().members().keySet(), id -> names.contains(id.name()));
+        return !named.isEmpty() && named.stream().allMatch(membership::wasRemoved);
     }
 
     @Override

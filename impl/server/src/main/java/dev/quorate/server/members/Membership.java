@@ -57,6 +57,10 @@ public final class Membership implements Service, Transport.Handler {
     private Optional<Turns> replica = Optional.empty();
 
     private volatile Roster roster;
+
+    /** What members have told this server, whether or not it could save that. A sick disk must delay no removal. */
+    private volatile Roster told;
+
     private volatile boolean joined;
     private volatile String trouble = "";
 
@@ -148,6 +152,7 @@ public final class Membership implements Service, Transport.Handler {
         String address = own.members().get(self).address();
         roster = saved.map(known -> known.with(self, known.members().get(self).at(address)))
                 .orElse(own);
+        told = new Roster(Set.of(), Map.of());
         decide();
     }
 
@@ -176,6 +181,15 @@ public final class Membership implements Service, Transport.Handler {
     /** The members as this server knows them. Any thread may ask. */
     public Roster roster() {
         return roster;
+    }
+
+    /** Whether a server was removed, as far as this one has heard. The roster may not say so yet. Any thread may ask. */
+    public boolean wasRemoved(NodeId id) {
+        Member saved = roster.members().get(id);
+        Member latest = told.members().get(id);
+        return latest != null && (saved == null || latest.generation() > saved.generation())
+                ? latest.isRemoved()
+                : saved != null && saved.isRemoved();
     }
 
     /** The servers that this one is connected to. Any thread may ask. */
@@ -232,7 +246,7 @@ public final class Membership implements Service, Transport.Handler {
     /** Suppose that a new server believed any certificate. A removed server could call itself a member, and all would hear it. */
     private boolean isTrusted(NodeId other) {
         return joined
-                ? roster.member(other).filter(member -> !member.isRemoved()).isPresent()
+                ? roster.member(other).filter(member -> !member.isRemoved()).isPresent() && !wasRemoved(other)
                 : founding.own().founders().contains(other);
     }
 
@@ -365,6 +379,9 @@ public final class Membership implements Service, Transport.Handler {
         } else {
             joinedWith.remove(from);
         }
+        if (joined && notice.hasJoined() && isOfKnownFolder(notice)) {
+            told = told.merge(notice.roster()).with(self, roster.members().get(self));
+        }
         tasks.add(() -> hear(notice));
     }
 
@@ -421,14 +438,14 @@ public final class Membership implements Service, Transport.Handler {
             toldImpaired = impaired;
             untold.addAll(connected);
         }
-        boolean told = false;
+        boolean hasSent = false;
         for (NodeId peer : connected) {
             if (untold.remove(peer) || asks) {
                 network.send(peer, new Notice(self, roster, term, impaired, asks).encode());
-                told = true;
+                hasSent = true;
             }
         }
-        if (told) {
+        if (hasSent) {
             network.flush();
         }
     }
@@ -451,9 +468,10 @@ public final class Membership implements Service, Transport.Handler {
 
     private boolean isOfKnownFolder(Notice notice) {
         return roster.member(notice.from())
-                .filter(known ->
-                        !known.isRemoved() && known.folder() == notice.sender().folder())
-                .isPresent();
+                        .filter(known -> !known.isRemoved()
+                                && known.folder() == notice.sender().folder())
+                        .isPresent()
+                && !wasRemoved(notice.from());
     }
 
     /** A member was accepted. Its address may be new. */

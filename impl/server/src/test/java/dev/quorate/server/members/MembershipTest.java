@@ -142,6 +142,25 @@ class MembershipTest {
     }
 
     @Test
+    void aRemovalCountsAlthoughNoRosterCanBeSaved() {
+        Mailbox<Input> mailbox = new Mailbox<>(10, Input::bytes);
+        Membership sick =
+                new Membership(ONE, true, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, task -> {}, mailbox);
+        Roster other = FOUNDED.with(new NodeId("4"), new Member(2, 4, "d:1", Member.NEW_NODE));
+        Roster without = other.with(THREE, FOUNDED.members().get(THREE).removed());
+        Notice lie = new Notice(THREE, FOUNDED.with(THREE, new Member(99, 3, "c:1", 0)), 1, false, false);
+        hear(sick, new Notice(TWO, other, 1, false, false));
+        hear(sick, new Notice(TWO, without, 1, false, false));
+        hear(sick, lie);
+        assertTrue(sick.wasRemoved(THREE));
+        sick.received(THREE, lie.encode());
+        assertTrue(mailbox.isEmpty());
+
+        hear(sick, new Notice(TWO, without.with(THREE, new Member(3, NEW_FOLDER, "c:1", 0)), 1, false, false));
+        assertFalse(sick.wasRemoved(THREE));
+    }
+
+    @Test
     void aServerThatHasNotJoinedCannotBringAnotherOne() {
         hears(TWO, 2);
         NodeId four = new NodeId("4");
