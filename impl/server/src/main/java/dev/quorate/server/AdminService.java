@@ -64,11 +64,7 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
     private Optional<Response> guard(Call call, Request request) {
         if (request instanceof Request.ChangeMember change
                 && change.step() == Request.MemberStep.FORGET
-                && parts.membership
-                        .roster()
-                        .member(change.member())
-                        .filter(Member::isRemoved)
-                        .isPresent()) {
+                && parts.membership.wasRemoved(change.member())) {
             // A server that removes itself repeats this step when it is no member any more. It is only answered:
             // if it were taken again, it could undo an admission that is under way.
             return Optional.of(new Response.Begun());

@@ -62,6 +62,11 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
         return new Member(generation + 1, newFolder, newAddress, inTerm);
     }
 
+    /** The one with the higher generation, or else this one. */
+    Member newer(Member other) {
+        return other.generation > generation ? other : this;
+    }
+
     /** This member once it was removed. */
     Member removed() {
         return next(0, "", 0);

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,11 +186,11 @@ public final class Membership implements Service, Transport.Handler {
 
     /** Whether a server was removed, as far as this one has heard. The roster may not say so yet. Any thread may ask. */
     public boolean wasRemoved(NodeId id) {
-        Member saved = roster.members().get(id);
-        Member latest = told.members().get(id);
-        return latest != null && (saved == null || latest.generation() > saved.generation())
-                ? latest.isRemoved()
-                : saved != null && saved.isRemoved();
+        return Stream.of(roster, told)
+                .flatMap(known -> known.member(id).stream())
+                .reduce(Member::newer)
+                .filter(Member::isRemoved)
+                .isPresent();
     }
 
     /** The servers that this one is connected to. Any thread may ask. */

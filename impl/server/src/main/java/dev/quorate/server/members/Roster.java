@@ -81,8 +81,7 @@ public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
      */
     Roster merge(Roster other) {
         Map<NodeId, Member> merged = new TreeMap<>(members);
-        other.members.forEach((id, theirs) ->
-                merged.merge(id, theirs, (ours, later) -> later.generation() > ours.generation() ? later : ours));
+        other.members.forEach((id, theirs) -> merged.merge(id, theirs, Member::newer));
         return new Roster(founders, merged);
     }
 
