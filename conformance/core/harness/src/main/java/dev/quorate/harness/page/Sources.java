@@ -33,6 +33,9 @@ public final class Sources {
 
     private static final Pattern REPLACEMENT = Pattern.compile("(?m)^\\s*(\\w+) <- (\\w+)");
 
+    /** The indentation, modifiers and type before the name of a method. A call has none of this form. */
+    private static final String BEFORE_METHOD = "(?m)^( +)(?!return )\\w[\\w<>,.?\\[\\] ]* ";
+
     /** A piece of a file. */
     public record Source(String file, String text) {}
 
@@ -203,7 +206,7 @@ public final class Sources {
 
     /** The text of a method, without its comment. */
     public static Optional<String> method(Path file, Method method) {
-        Matcher declaration = Pattern.compile("(?m)^( +)\\w[^\\n;=]*\\b" + Pattern.quote(method.getName()) + "\\(")
+        Matcher declaration = Pattern.compile(BEFORE_METHOD + Pattern.quote(method.getName()) + "\\(")
                 .matcher(read(file));
         return declaration.results().findFirst().map(found -> {
             String text = read(file).substring(found.start());

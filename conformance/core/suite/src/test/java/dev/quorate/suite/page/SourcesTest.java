@@ -10,6 +10,8 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.harness.page.Sources;
+import dev.quorate.replication.gossip.Gossip;
+import dev.quorate.suite.bugs.BugStory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,6 +59,12 @@ class SourcesTest {
             }
         }
         assertEquals(List.of(), missing);
+    }
+
+    @Test
+    void aMethodIsNotMistakenForAnEarlierCall() {
+        String text = BugStory.source(Gossip.class, "write", Repository.ROOT).orElseThrow();
+        assertTrue(text.startsWith("private Step<Node, Message> write("), text);
     }
 
     @Test
