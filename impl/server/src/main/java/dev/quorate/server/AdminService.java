@@ -77,8 +77,6 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
 
     /** Why the caller is not an operator. Without TLS and without a superuser, nobody has an identity, and all are. */
     private Optional<String> refusal(Call call, Request request) {
-        // Before the members are read: a server that is removed between the two must get the answer that lets it ask
-        // again.
         boolean wasRemoved = call.certificate()
                 .filter(owner -> owner.server() && parts.view().wasRemoved(owner.names()))
                 .isPresent();
@@ -86,9 +84,11 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
         Optional<String> folder = call.header(Connector.FOLDER);
         Optional<String> superuser = parts.config.superuser();
         if (folder.isPresent()
-                && members.values().stream()
-                        .noneMatch(one -> Long.toString(one.folder()).equals(folder.get()))) {
+                && (wasRemoved
+                        || members.values().stream()
+                                .noneMatch(one -> Long.toString(one.folder()).equals(folder.get())))) {
             // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
+            // Or it is removing itself, and this server has not saved that yet.
             throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
         } else if (wasRemoved) {
             return Optional.of("this is the certificate of a server that was removed");

@@ -62,9 +62,12 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
         return new Member(generation + 1, newFolder, newAddress, inTerm);
     }
 
-    /** The one with the higher generation, or else this one. */
+    /**
+     * The one with the higher generation, or else a removal, or else this one. Suppose that a leader admits a folder, and its
+     * disk hangs. Its successor removes that server, in the same generation. The first leader must not go on trusting it.
+     */
     Member newer(Member other) {
-        return other.generation > generation ? other : this;
+        return other.generation > generation || (other.generation == generation && other.isRemoved()) ? other : this;
     }
 
     /** This member once it was removed. */

@@ -239,8 +239,26 @@ public final class Membership implements Service, Transport.Handler {
     @Override
     public void received(NodeId from, byte[] payload) {
         if (!hasTls || isTrusted(from)) {
+            overhear(from, new Decoder(ByteBuffer.wrap(payload)));
             // If the mailbox is full, the message is dropped. Protocols must cope with lost messages anyway.
             mailbox.offer(new Input.Received(from, ByteBuffer.wrap(payload)));
+        }
+    }
+
+    /** Not in a turn, because a replica whose log is full or hangs drops all messages. */
+    private void overhear(NodeId from, Decoder message) {
+        try {
+            if (joined && Kind.read(message) == Kind.MEMBERS) {
+                note(Notice.decode(from, message));
+            }
+        } catch (Decoder.MalformedException | IllegalArgumentException ignored) {
+            // The turn that takes the message logs this.
+        }
+    }
+
+    private synchronized void note(Notice notice) {
+        if (notice.hasJoined() && isOfKnownFolder(notice)) {
+            told = told.merge(notice.roster()).with(self, roster.members().get(self));
         }
     }
 
@@ -379,9 +397,6 @@ public final class Membership implements Service, Transport.Handler {
             joinedWith.put(from, new Account(notice.sender().folder(), turnAt));
         } else {
             joinedWith.remove(from);
-        }
-        if (joined && notice.hasJoined() && isOfKnownFolder(notice)) {
-            told = told.merge(notice.roster()).with(self, roster.members().get(self));
         }
         tasks.add(() -> hear(notice));
     }

@@ -13,6 +13,7 @@ import dev.quorate.server.replica.Service;
 import dev.quorate.server.wire.Decoder;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,22 +143,33 @@ class MembershipTest {
     }
 
     @Test
-    void aRemovalCountsAlthoughNoRosterCanBeSaved() {
+    void aRemovalCountsAlthoughNoRosterCanBeSavedAndNoMessageIsTaken() {
         Mailbox<Input> mailbox = new Mailbox<>(10, Input::bytes);
         Membership sick =
                 new Membership(ONE, true, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, task -> {}, mailbox);
         Roster other = FOUNDED.with(new NodeId("4"), new Member(2, 4, "d:1", Member.NEW_NODE));
         Roster without = other.with(THREE, FOUNDED.members().get(THREE).removed());
         Notice lie = new Notice(THREE, FOUNDED.with(THREE, new Member(99, 3, "c:1", 0)), 1, false, false);
-        hear(sick, new Notice(TWO, other, 1, false, false));
-        hear(sick, new Notice(TWO, without, 1, false, false));
-        hear(sick, lie);
-        assertTrue(sick.wasRemoved(THREE));
+        sick.received(TWO, new Notice(TWO, other, 1, false, false).encode());
+        sick.received(TWO, new Notice(TWO, without, 1, false, false).encode());
+        mailbox.drain(new ArrayDeque<>(), Integer.MAX_VALUE);
         sick.received(THREE, lie.encode());
+        assertTrue(sick.wasRemoved(THREE));
         assertTrue(mailbox.isEmpty());
 
-        hear(sick, new Notice(TWO, without.with(THREE, new Member(3, NEW_FOLDER, "c:1", 0)), 1, false, false));
+        Roster again = without.with(THREE, new Member(3, NEW_FOLDER, "c:1", 0));
+        sick.received(TWO, new Notice(TWO, again, 1, false, false).encode());
         assertFalse(sick.wasRemoved(THREE));
+    }
+
+    @Test
+    void aRemovalWinsOverAnAdmissionOfTheSameGeneration() {
+        Roster without = FOUNDED.with(THREE, FOUNDED.members().get(THREE).removed());
+        hears(TWO, 2);
+        hears(TWO, without);
+        assertEquals(without, one.roster());
+        hears(TWO, 2);
+        assertTrue(one.wasRemoved(THREE));
     }
 
     @Test
