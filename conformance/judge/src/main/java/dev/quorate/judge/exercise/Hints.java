@@ -44,7 +44,7 @@ final class Hints {
     /** The links that have carried entries since their last heartbeat. Only idle ones need another. */
     private final Set<Link> busy = new HashSet<>();
 
-    /** The commit index at a link's last heartbeat. As long as it rises, it may do so in small steps. */
+    /** The commit index at a link's last heartbeat, if it was too low then. As long as it rises, it may do so in small steps. */
     private final Map<Link, Integer> commits = new HashMap<>();
 
     void compare(List<NodeId> nodes, Node before, Event event, Node after, List<StudentNode.Sent> letters) {
@@ -165,7 +165,7 @@ final class Hints {
                 .toList();
     }
 
-    /** The lawful commit index that is nearest to the student's. It may be on disk, and a leader may wait until its next heartbeat. */
+    /** The lawful commit index that is nearest to the student's. It may be on disk, and a leader may wait for a round of heartbeats. */
     private int commitIndex(Raft raft, Node before, Event event, Node theirs, Node spec) {
         if (event instanceof Event.Restart) {
             return theirs.commitIndex();
@@ -176,6 +176,9 @@ final class Hints {
                     && !m.entries().isEmpty()
                     && m.prevLogIndex() + m.entries().size() >= spec.commitIndex();
             return isDue ? spec.commitIndex() : Math.min(theirs.commitIndex(), spec.commitIndex());
+        }
+        if (before.role() != Role.LEADER) {
+            commits.keySet().removeIf(link -> link.from().equals(event.node()));
         }
         boolean commitsAtOnce = before.role() != Role.LEADER
                 || (event instanceof Event.ClientRequest
@@ -191,10 +194,11 @@ final class Hints {
                 .state()
                 .commitIndex();
         Collection<Integer> matches = spec.matchIndex().values();
+        Integer tooLow =
+                theirs.commitIndex() < possible && possible == Collections.max(matches) ? theirs.commitIndex() : null;
         boolean isDue = event instanceof Event.SendAppendEntries beat
-                && Objects.equals(
-                        commits.put(new Link(beat.node(), beat.peer()), theirs.commitIndex()), theirs.commitIndex())
-                && possible == Collections.max(matches);
+                && Objects.equals(commits.put(new Link(beat.node(), beat.peer()), tooLow), tooLow)
+                && tooLow != null;
         // An entry that every server has is committed, whatever its term (§5.4.2).
         return isDue ? possible : Math.min(theirs.commitIndex(), Math.max(possible, Collections.min(matches)));
     }

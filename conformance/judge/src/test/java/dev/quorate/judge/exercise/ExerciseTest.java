@@ -183,6 +183,15 @@ class ExerciseTest {
         assertPasses(variant, 2_000, ELECTIONS, REPLICATION);
     }
 
+    @Test
+    void aLeaderMayCommitAfterARoundOfHeartbeats() throws IOException {
+        Variant variant = Variant.of("commits late", "commitIndex = match;", "known = Math.max(known, match);")
+                .and("extends Node {", "$0 int known;")
+                .and("role = Role.LEADER;", "$0 known = commitIndex;");
+        String commit = "$0 if (peer.equals(java.util.Collections.max(peers))) commitIndex = known;";
+        assertPasses(variant.and("log.size()), commitIndex));", commit), 2_000, REPLICATION);
+    }
+
     static List<Variant> correct() {
         return Variant.CORRECT;
     }
