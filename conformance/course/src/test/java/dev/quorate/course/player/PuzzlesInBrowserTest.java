@@ -103,6 +103,14 @@ class PuzzlesInBrowserTest {
 
     @Test
     @Tag("long")
+    void aReaderCanReadTheBug() throws IOException {
+        open(Repository.ROOT.resolve("traces/puzzles/lose-the-newer-write.txt"));
+        String sources = reader.text("#puzzle-task .sources");
+        assertTrue(sources.contains(" write(NodeId n") && sources.contains(" slowClock("), sources);
+    }
+
+    @Test
+    @Tag("long")
     void aReaderRunsOutOfMovesAndTriesAgain() throws IOException {
         Puzzle puzzle = open(Repository.ROOT.resolve("traces/puzzles/always-answer.txt"));
         for (int i = 0; i < 3; i++) {

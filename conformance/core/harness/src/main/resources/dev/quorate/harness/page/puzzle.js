@@ -35,7 +35,7 @@ class Puzzle {
     #task(introduction) {
         const {task, moves, mistake, right, wrong} = this.#puzzle;
         const source = (caption, text) => element("figure", {}, element("figcaption", {}, caption),
-            element("pre", {}, element("code", {}, coloured(text, JAVA_WORDS))));
+            element("pre", {}, element("code", {}, linesOf(coloured(text, JAVA_WORDS)))));
         return element("section", {id: "puzzle-task", "aria-label": "The puzzle"},
             element("p", {}, withCode(introduction)),
             element("details", {},
