@@ -33,7 +33,7 @@ import org.openqa.selenium.By;
 class CourseTest {
     private static final Pattern ADDRESS = Pattern.compile("<[^<>]* (href|src|data-src)=\"([^\"]*)\"");
     private static final Map<String, String> TYPES =
-            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript");
+            Map.of("svg", "image/svg+xml", "html", "text/html", "css", "text/css", "js", "text/javascript");
 
     private static final String PLAYERS = "document.querySelectorAll('.player iframe')";
 
