@@ -185,7 +185,7 @@ class PuzzlesInBrowserTest {
         browser.driver().executeScript("protocols.plant('', 'LeaderCompleteness')");
         reader.click("#puzzle-give-up");
         browser.driver().executeScript("player.goTo(player.trace.last)");
-        assertEquals("11 of 12 moves used, 1 left ", reader.text(COUNT));
+        assertEquals("11 of 16 moves used, 5 left ", reader.text(COUNT));
         assertEquals("", reader.text(RESULT));
     }
 }
