@@ -1457,3 +1457,30 @@ raft-member-rules/two-voters:
   size: medium
   violates: RefinesBase
   distinct: 64
+
+rosters/by-generation:
+  about: >-
+    Planted fault: the term of a decision does not count. A deposed leader's late decision shuts out a voter. Our server
+    once did this.
+  like: small
+  with: IsNewer <- HasHigherGeneration  IsOwn <- Always  INVARIANT VotersAreAccepted
+  violates: VotersAreAccepted
+  distinct: 283
+
+rosters/unconfirmed:
+  about: >-
+    Planted fault: a leader lets a learner vote, and has not overruled the earlier leaders.
+  like: small
+  with: IsOwn <- Always  INVARIANT VotersAreAccepted
+  size: medium
+  violates: VotersAreAccepted
+  distinct: 341
+
+rosters/only-the-leader-knows:
+  about: >-
+    Planted fault: a removal counts as soon as the leader has saved it. It is lost with the leader's disk.
+  like: small
+  with: IsSpread <- Always  INVARIANT RemovalsLast
+  size: medium
+  violates: RemovalsLast
+  distinct: 140
