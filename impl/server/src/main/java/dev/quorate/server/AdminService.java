@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
-import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
@@ -12,7 +11,6 @@ import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.GrpcServer;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.StatusException;
-import dev.quorate.server.members.Member;
 import dev.quorate.server.peers.Printable;
 import dev.quorate.server.zookeeper.Authentication;
 import io.grpc.Status.Code;
@@ -20,7 +18,6 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -64,7 +61,8 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
     private Optional<Response> guard(Call call, Request request) {
         if (request instanceof Request.ChangeMember change
                 && change.step() == Request.MemberStep.FORGET
-                && parts.membership.wasRemoved(change.member())) {
+                && parts.membership.wasRemoved(change.member())
+                && (hasRemovedKey(call) || hasUnknownFolder(call))) {
             // A server that removes itself repeats this step when it is no member any more. It is only answered:
             // if it were taken again, it could undo an admission that is under way.
             return Optional.of(new Response.Begun());
@@ -77,16 +75,10 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
 
     /** Why the caller is not an operator. Without TLS and without a superuser, nobody has an identity, and all are. */
     private Optional<String> refusal(Call call, Request request) {
-        boolean wasRemoved = call.certificate()
-                .filter(owner -> owner.server() && parts.view().wasRemoved(owner.names()))
-                .isPresent();
-        Map<NodeId, Member> members = parts.membership.roster().present();
-        Optional<String> folder = call.header(Connector.FOLDER);
+        boolean wasRemoved = hasRemovedKey(call);
         Optional<String> superuser = parts.config.superuser();
-        if (folder.isPresent()
-                && (wasRemoved
-                        || members.values().stream()
-                                .noneMatch(one -> Long.toString(one.folder()).equals(folder.get())))) {
+        if (hasUnknownFolder(call)
+                || (wasRemoved && call.header(Connector.FOLDER).isPresent())) {
             // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
             // Or it is removing itself, and this server has not saved that yet.
             throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
@@ -102,6 +94,19 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
         return superuser
                 .filter(hash -> !(request instanceof Request.ChangeMember && isServer(call, hash)))
                 .map(name -> "only ZooKeeper's superuser may do this; set QUORATE_SUPERUSER to USER:PASSWORD");
+    }
+
+    private boolean hasRemovedKey(Call call) {
+        return call.certificate()
+                .filter(owner -> owner.server() && parts.view().wasRemoved(owner.names()))
+                .isPresent();
+    }
+
+    private boolean hasUnknownFolder(Call call) {
+        return call.header(Connector.FOLDER)
+                .filter(folder -> parts.membership.roster().present().values().stream()
+                        .noneMatch(one -> Long.toString(one.folder()).equals(folder)))
+                .isPresent();
     }
 
     private static boolean isServer(Call call, String superuser) {

@@ -151,11 +151,17 @@ record ClusterView(
     }
 
     private CompletableFuture<?> asOperator(Consumer<AdminClient> action) {
-        if (!operations.tryAcquire()) {
-            return CompletableFuture.failedFuture(new CompletionException(
-                    new UsageException("too many changes of the cluster are under way at this server")));
+        if (!membership.hasJoined()) {
+            // The others may accept its folder already. But it does not know yet whose certificates were removed.
+            return refuse("this server does not take part in the cluster yet; ask another one");
+        } else if (!operations.tryAcquire()) {
+            return refuse("too many changes of the cluster are under way at this server");
         }
         return run(action).whenComplete((done, failure) -> operations.release());
+    }
+
+    private static CompletableFuture<?> refuse(String why) {
+        return CompletableFuture.failedFuture(new CompletionException(new UsageException(why)));
     }
 
     private CompletableFuture<?> run(Consumer<AdminClient> action) {

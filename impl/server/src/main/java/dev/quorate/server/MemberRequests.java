@@ -139,18 +139,25 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
                     membership.admit(member);
                     yield new Response.Begun();
                 }
-                case FORGET -> {
-                    membership.remove(member);
-                    // If it runs with an empty folder, the list of members does not show when this is done.
-                    yield membership.roster().present().containsKey(member)
-                            ? new Response.Refused(Cause.NOT_NOW, "it has not saved the members yet")
-                            : new Response.Begun();
-                }
+                case FORGET -> forget(member);
                 case LEARN -> takesPart(member) ? configure(member, Role.LEARNER) : new Response.Begun();
                 case VOTE -> configure(member, Role.VOTER);
                 case LEAVE -> configure(member, Role.REMOVED);
             };
         });
+    }
+
+    private Response forget(NodeId member) {
+        if (replica.configuration().isEmpty()) {
+            return membersAreFixed();
+        }
+        return membership.remove(member)
+                ? new Response.Begun()
+                : new Response.Refused(Cause.NOT_NOW, "no majority of the voters has saved the members yet");
+    }
+
+    private Response membersAreFixed() {
+        return refused(replica.status().protocol() + " cannot change its members");
     }
 
     /** Asks the leader to let another server lead. */
@@ -180,7 +187,7 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
     private Response configure(NodeId member, Role role) {
         Optional<Configuration> now = replica.configuration();
         if (now.isEmpty()) {
-            return refused(replica.status().protocol() + " cannot change its members");
+            return membersAreFixed();
         }
         Optional<NodeId> lost = lostNode(now.get(), member);
         if (lost.isPresent() && role != Role.REMOVED) {
@@ -205,6 +212,8 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             return refused("after this change, only " + here.size() + " of " + voters.size()
                     + " voters would take part, which is no majority; first start the other servers, or see"
                     + " whether they are behind, or their disks are full or hang");
+        } else if (role == Role.VOTER && !membership.confirm(member)) {
+            return new Response.Begun();
         }
         return replica.mailbox().offer(new Input.Configure(node, role)) ? new Response.Begun() : OVERLOADED;
     }

@@ -164,7 +164,7 @@ public final class Server implements AutoCloseable {
         TransportLimits limits = TransportLimits.DEFAULT.withFrames(Options.DEFAULT.recordBytes());
         var network = new Transport.Config(
                 config.cluster(), config.kind(), config.id(), config.bind(), config.members(), config.tls(), limits);
-        Transport opened = Transport.open(network, parts.handler(), admin::adopt);
+        Transport opened = Transport.open(network, parts.membership(), admin::adopt);
         parts.peers.sendBy(opened, clientProxy.isEmpty());
         parts.membership.connect();
         return opened;

@@ -12,7 +12,6 @@ import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.Participant;
 import dev.quorate.server.members.Roster;
 import dev.quorate.server.peers.Peers;
-import dev.quorate.server.peers.Transport;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.AppliedState;
 import dev.quorate.server.replica.ClusterQuota;
@@ -97,7 +96,7 @@ public final class ServerParts {
         keys = config.etcd().map(port -> service(new EtcdMachine(), EtcdPort.TICK_MILLIS));
         machine = service().machine();
         try {
-            membership = membership();
+            membership = restoreMembership();
             comparison = new StateComparison(
                     config.id(),
                     () -> membership.roster().present().keySet(),
@@ -183,7 +182,7 @@ public final class ServerParts {
         }
     }
 
-    private Membership membership() {
+    private Membership restoreMembership() {
         Member own = new Member(
                 0, storage.identity(), Addresses.text(config.members().get(config.id())), 0);
         Optional<Roster> saved = storage.members().map(Roster::decode);
@@ -281,8 +280,8 @@ public final class ServerParts {
         membership.found(any -> true);
     }
 
-    /** Receives what arrives from other servers. */
-    public Transport.Handler handler() {
+    /** Knows the other servers, and receives what arrives from them. */
+    public Membership membership() {
         return membership;
     }
 

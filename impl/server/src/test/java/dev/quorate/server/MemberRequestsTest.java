@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,20 @@ class MemberRequestsTest {
         List<Response> responses = new ArrayList<>();
         firstOfThree().transfer(TWO, responses::add);
         assertRefused(Cause.NOT_NOW, "server 2 cannot take over now", responses.get(0));
+    }
+
+    /** It would act with its own certificate, for a client whose certificate it cannot judge yet. */
+    @Test
+    void aServerThatHasNotJoinedChangesNothingForItsClients() {
+        Roster own = new Roster(Set.of(SELF, TWO), Map.of(SELF, new Member(0, 7, "a:1", 0)));
+        Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
+        Membership membership = new Membership(
+                SELF, true, own, Optional.empty(), new NoConnections(), saved -> {}, Runnable::run, mailbox);
+        List<Runnable> begun = new ArrayList<>();
+        ClusterView view = new ClusterView(null, membership, null, null, begun::add, new Semaphore(1));
+
+        assertTrue(view.change(Set.of(), Set.of("2")).isCompletedExceptionally());
+        assertEquals(List.of(), begun);
     }
 
     /** Lets a peer send the notice that says so. */

@@ -56,10 +56,11 @@ class MembersTest {
         }
     }
 
-    /** Anybody may ask for it. If it went on to the leader's queue, it could undo an admission that waits there. */
+    /** The removed server itself may ask for it. If the leader took this step, it could undo a later admission. */
     private static void checkThatARepeatedRemovalIsOnlyAnswered(Server follower) throws IOException {
         byte[] forget = Wire.write(new Request.ChangeMember(ONE, Request.MemberStep.FORGET));
-        try (Connector stranger = new Connector(Map.of(Connector.CLUSTER, "quorate"), Optional.empty())) {
+        try (Connector stranger =
+                new Connector(Map.of(Connector.CLUSTER, "quorate", Connector.FOLDER, "1"), Optional.empty())) {
             Await.until(
                     "the follower says that it is done",
                     () -> Wire.response(stranger.ask(follower.address(), forget, Duration.ofSeconds(60))

@@ -136,7 +136,8 @@ record Founding(NodeId self, Roster own) {
                         admitted.generation(),
                         admitted.folder(),
                         address,
-                        admitted.isNewNode() ? Member.NEW_NODE : term)));
+                        admitted.isNewNode() ? Member.NEW_NODE : term,
+                        admitted.decidedIn())));
     }
 
     /**
@@ -160,7 +161,8 @@ record Founding(NodeId self, Roster own) {
                         ? theirs.folder()
                         : known.disputedFolder();
                 roster = roster.with(
-                        notice.from(), new Member(known.generation(), folder, theirs.address(), known.term()));
+                        notice.from(),
+                        new Member(known.generation(), folder, theirs.address(), known.term(), known.decidedIn()));
             }
         }
         return roster;

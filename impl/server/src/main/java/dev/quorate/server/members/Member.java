@@ -2,6 +2,7 @@ package dev.quorate.server.members;
 
 import com.google.common.hash.Hashing;
 import dev.quorate.server.wire.Utf8;
+import java.util.Comparator;
 
 /**
  * The record that a server keeps about a member of the cluster.
@@ -13,8 +14,12 @@ import dev.quorate.server.wire.Utf8;
  * @param address where other servers and clients reach it
  * @param term the term, ballot or epoch in which the cluster has accepted the folder in place of another one; 0 for
  *     founders, and {@link #NEW_NODE} for all later folders of Raft
+ * @param decidedIn the term of Raft's leader that has last admitted, removed or confirmed the member; 0 if none has
  */
-public record Member(int generation, long folder, @Utf8 String address, long term) {
+public record Member(int generation, long folder, @Utf8 String address, long term, long decidedIn) {
+    private static final Comparator<Member> ORDER =
+            Comparator.comparingLong(Member::decidedIn).thenComparingInt(Member::generation);
+
     /** The generation of the data folders with which a cluster begins. */
     private static final int FOUNDER = 1;
 
@@ -23,6 +28,11 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
 
     /** In place of a server that was never a member. */
     static final Member NOBODY = new Member(FOUNDER, 0, "", 0);
+
+    /** A member about which no leader of Raft has decided. */
+    public Member(int generation, long folder, String address, long term) {
+        this(generation, folder, address, term, 0);
+    }
 
     /** Whether the member was removed from the cluster. */
     public boolean isRemoved() {
@@ -59,15 +69,17 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
 
     /** This member with its next data folder. */
     Member next(long newFolder, String newAddress, long inTerm) {
-        return new Member(generation + 1, newFolder, newAddress, inTerm);
+        return new Member(generation + 1, newFolder, newAddress, inTerm, decidedIn);
     }
 
-    /**
-     * The one with the higher generation, or else a removal, or else this one. Suppose that a leader admits a folder, and its
-     * disk hangs. Its successor removes that server, in the same generation. The first leader must not go on trusting it.
-     */
+    /** The decision of the later leader, or else the one with the higher generation, or else this one. */
     Member newer(Member other) {
-        return other.generation > generation || (other.generation == generation && other.isRemoved()) ? other : this;
+        return ORDER.compare(other, this) > 0 ? other : this;
+    }
+
+    /** This entry as a decision of the leader of a term. */
+    Member byLeaderOf(long leadersTerm) {
+        return new Member(generation, folder, address, term, leadersTerm);
     }
 
     /** This member once it was removed. */
@@ -76,6 +88,6 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
     }
 
     Member at(String newAddress) {
-        return new Member(generation, folder, newAddress, term);
+        return new Member(generation, folder, newAddress, term, decidedIn);
     }
 }

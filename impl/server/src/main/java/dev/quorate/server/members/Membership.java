@@ -1,5 +1,6 @@
 package dev.quorate.server.members;
 
+import com.google.common.collect.Sets;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
@@ -12,6 +13,7 @@ import dev.quorate.server.replica.Turns;
 import dev.quorate.server.storage.DiskFullException;
 import dev.quorate.server.wire.Decoder;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,11 +99,8 @@ public final class Membership implements Service, Transport.Handler {
     /** Tasks from other threads for the next turn. */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-    /**
-     * The data folder with which each server fully takes part, by its own account. Its generation would not do: two
-     * leaders may admit the same folder one after the other, and the server keeps the first number.
-     */
-    private final Map<NodeId, Account> joinedWith = new ConcurrentHashMap<>();
+    /** The last notice of each server that fully takes part, by its own account. */
+    private final Map<NodeId, Account> accounts = new ConcurrentHashMap<>();
 
     /** Whether the others were told that they cannot count on this server. */
     private boolean toldImpaired;
@@ -121,7 +121,10 @@ public final class Membership implements Service, Transport.Handler {
 
     private long savingSince;
 
-    private record Account(long folder, long heardAt) {}
+    /** Until when the last lack of space is worth an alarm. Each notice leads to another attempt. */
+    private long fullUntil = Long.MIN_VALUE;
+
+    private record Account(Notice notice, long heardAt) {}
 
     /**
      * Creates the membership of a server.
@@ -205,9 +208,12 @@ public final class Membership implements Service, Transport.Handler {
 
     /** Whether another member fully takes part with the data folder that it has now. Any thread may ask. */
     public boolean takesPart(NodeId id) {
-        Account account = joinedWith.get(id);
+        Account account = accounts.get(id);
+        // Its generation would not do: two leaders may admit the same folder, and the server keeps the first number.
         return roster.member(id)
-                .filter(known -> !known.isRemoved() && account != null && known.folder() == account.folder())
+                .filter(known -> !known.isRemoved()
+                        && account != null
+                        && known.folder() == account.notice().sender().folder())
                 .isPresent();
     }
 
@@ -337,32 +343,82 @@ public final class Membership implements Service, Transport.Handler {
         connected.remove(from);
     }
 
+    // Called between the turns. These steps do nothing while a roster is being saved, and must be repeated. If they
+    // waited
+    // for the disk, they might be taken in a later term, and overrule what the operator has ordered since.
+
     /**
      * Accepts the data folder of a new server that was refused before. Its id is either unknown, or that of a member
      * that it replaces. Does nothing if the old server still belongs to a quorum.
      */
     public void admit(NodeId id) {
-        later(() -> {
-            Introduction applicant = applicants.get(id);
-            // The network's thread may have noted an applicant again, just when it was admitted.
-            if (applicant != null && Refusals.check(roster, id, applicant).isPresent() && isOut(id)) {
-                Member before = roster.member(id).orElse(Member.NOBODY);
-                Turns own = replica.orElseThrow();
-                long term = own.configuration().isPresent()
-                        ? Member.NEW_NODE
-                        : own.status().term();
-                change(roster.with(id, before.next(applicant.folder(), applicant.address(), term)));
-            }
-        });
+        Introduction applicant = applicants.get(id);
+        // The network's thread may have noted an applicant again, just when it was admitted.
+        if (applicant != null && Refusals.check(roster, id, applicant).isPresent() && isOut(id)) {
+            Turns own = replica.orElseThrow();
+            long term = own.configuration().isPresent()
+                    ? Member.NEW_NODE
+                    : own.status().term();
+            decideOn(id, before -> before.next(applicant.folder(), applicant.address(), term));
+        }
     }
 
-    /** Refuses a member from now on. Does nothing if it still belongs to a quorum. */
-    public void remove(NodeId id) {
-        later(() -> {
-            if (roster.present().containsKey(id) && isOut(id)) {
-                change(roster.with(id, roster.members().get(id).removed()));
+    /**
+     * Refuses a server from now on. Does nothing if it still belongs to a quorum.
+     *
+     * @return whether that is done, and a majority of the voters has saved it
+     */
+    public boolean remove(NodeId id) {
+        // Also if it was removed before: a deposed leader may still be saving its admission.
+        return isOut(id) && settle(id, before -> before.isRemoved() ? before : before.removed());
+    }
+
+    /**
+     * Overrules whatever earlier leaders have decided on a learner, before it may vote. Suppose that a leader removes a
+     * server, and its disk hangs. Its successor adds the server again. When the disk answers, all would shut out a voter.
+     *
+     * @return whether that is done, and a majority of the voters has saved it
+     */
+    public boolean confirm(NodeId id) {
+        return isIn(id) && settle(id, before -> before);
+    }
+
+    /** Whether this server leads, and the present data folder of a server is a learner or a voter. */
+    private boolean isIn(NodeId id) {
+        return roster.present().containsKey(id)
+                && replica.filter(one -> one.status().leads())
+                        .flatMap(Turns::configuration)
+                        .filter(now -> now.members().contains(roster.node(id)))
+                        .isPresent();
+    }
+
+    /** Changes the entry of a server, unless a later leader has decided on it. */
+    private void decideOn(NodeId id, UnaryOperator<Member> decision) {
+        Turns own = replica.orElseThrow();
+        long term = own.configuration().isPresent() ? own.status().term() : 0;
+        Member before = roster.member(id).orElse(Member.NOBODY);
+        if (saving.isIdle() && before.decidedIn() <= term) {
+            change(roster.with(id, decision.apply(before).byLeaderOf(term)));
+        }
+    }
+
+    /** Decides, and returns whether a majority of the voters has saved this very decision already. */
+    private boolean settle(NodeId id, UnaryOperator<Member> decision) {
+        decideOn(id, decision);
+        Turns own = replica.orElseThrow();
+        Optional<Member> decided =
+                roster.member(id).filter(one -> one.decidedIn() == own.status().term());
+        if (decided.isEmpty() || !saving.isIdle()) {
+            return false;
+        }
+        Set<NodeId> voters = own.configuration().orElseThrow().voters();
+        Set<NodeId> holders = new HashSet<>(Set.of(roster.node(self)));
+        accounts.forEach((other, account) -> {
+            if (account.notice().knows(id, decided.get())) {
+                holders.add(account.notice().roster().node(other));
             }
         });
+        return 2 * Sets.intersection(voters, holders).size() > voters.size();
     }
 
     /** Whether this server leads, and has committed that a server is no member. With fixed members it need not. */
@@ -394,11 +450,14 @@ public final class Membership implements Service, Transport.Handler {
     public void receive(NodeId from, Decoder message) {
         Notice notice = Notice.decode(from, message);
         if (notice.hasJoined() && !notice.impaired()) {
-            joinedWith.put(from, new Account(notice.sender().folder(), turnAt));
+            accounts.put(from, new Account(notice, turnAt));
         } else {
-            joinedWith.remove(from);
+            accounts.remove(from);
         }
-        tasks.add(() -> hear(notice));
+        // Notices are repeated every second, and must not pile up behind a disk that hangs.
+        if (!isSavingStuck()) {
+            tasks.add(() -> hear(notice));
+        }
     }
 
     @Override
@@ -407,7 +466,7 @@ public final class Membership implements Service, Transport.Handler {
         while (isSaved() && !awaitsReplica() && !tasks.isEmpty()) {
             tasks.remove().run();
         }
-        joinedWith.values().removeIf(account -> now - account.heardAt() > SILENT_MICROS);
+        accounts.values().removeIf(account -> now - account.heardAt() > SILENT_MICROS);
         if (awaitsReplica()) {
             return now;
         } else if (!joined) {
@@ -442,9 +501,14 @@ public final class Membership implements Service, Transport.Handler {
 
     @Override
     public List<String> alarms() {
-        return saving.isIdle() || turnAt - savingSince < SILENT_MICROS
-                ? List.of()
-                : List.of("the disk has not finished a write of the members for seconds");
+        if (isSavingStuck()) {
+            return List.of("the disk has not finished a write of the members for seconds");
+        }
+        return turnAt < fullUntil ? List.of("the disk is full, and the members cannot be saved") : List.of();
+    }
+
+    private boolean isSavingStuck() {
+        return !saving.isIdle() && turnAt - savingSince >= SILENT_MICROS;
     }
 
     private void tell(boolean asks) {
@@ -603,9 +667,7 @@ public final class Membership implements Service, Transport.Handler {
             saving.poll().ifPresent(Runnable::run);
         } catch (DiskFullException e) {
             LOG.error("{}: could not save the members of the cluster: {}", self, e.getMessage());
-            if (!joined) {
-                complain("the disk is full");
-            }
+            fullUntil = turnAt + SILENT_MICROS;
         }
         return saving.isIdle();
     }
@@ -622,9 +684,10 @@ public final class Membership implements Service, Transport.Handler {
     }
 
     private void follow(NodeId id, Optional<Member> before, Member now) {
-        if (!now.isRemoved() && !before.map(Member::generation).equals(Optional.of(now.generation()))) {
-            // Somebody has admitted a folder. To admit the old applicant now could throw out a server that has
-            // joined.
+        boolean isSame = before.filter(one -> one.generation() == now.generation() && one.folder() == now.folder())
+                .isPresent();
+        if (!now.isRemoved() && !isSame) {
+            // Somebody has admitted a folder. To admit the old applicant now could throw out a server that has joined.
             // One that still waits will introduce itself again.
             applicants.remove(id);
         }

@@ -30,6 +30,13 @@ record Notice(NodeId from, Roster roster, long term, boolean impaired, boolean a
         return roster.member(id).filter(member -> member.folder() == folder).isPresent();
     }
 
+    /** Whether the sender has saved this decision on a server. */
+    boolean knows(NodeId id, Member decided) {
+        return roster.member(id)
+                .filter(one -> one.decidedIn() == decided.decidedIn() && one.generation() == decided.generation())
+                .isPresent();
+    }
+
     byte[] encode() {
         Encoder out = Service.Kind.MEMBERS.begin(new Encoder());
         Roster.FORMAT.write(out, roster);

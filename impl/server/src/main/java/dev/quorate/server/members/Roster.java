@@ -1,11 +1,14 @@
 package dev.quorate.server.members;
 
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Bytes;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.RecordFormats;
+import dev.quorate.server.wire.Utf8;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,6 +28,14 @@ import java.util.stream.Collectors;
  */
 public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
     static final ByteFormat<Roster> FORMAT = new RecordFormats().of(Roster.class);
+
+    /** The first byte of a roster on disk. An earlier one begins with the number of founders. */
+    private static final byte WITH_DECISIONS = 0;
+
+    private record EarlierRoster(Set<NodeId> founders, Map<NodeId, EarlierMember> members) {}
+
+    private record EarlierMember(
+            int generation, long folder, @Utf8 String address, long term) {}
 
     public Roster {
         founders = Collections.unmodifiableSet(new TreeSet<>(founders));
@@ -76,8 +87,8 @@ public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
     }
 
     /**
-     * This roster with what another server knows better. If both know different folders of the same generation, each
-     * keeps its own. Then the member is refused by one of them until it is replaced once more.
+     * This roster with what another server knows better. With fixed members, two servers may admit different folders
+     * in the same generation. Each keeps its own, and one refuses the member until it is replaced once more.
      */
     Roster merge(Roster other) {
         Map<NodeId, Member> merged = new TreeMap<>(members);
@@ -92,11 +103,19 @@ public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
 
     /** Encodes the roster for the disk. */
     public byte[] encode() {
-        return FORMAT.toBytes(this);
+        return Bytes.concat(new byte[] {WITH_DECISIONS}, FORMAT.toBytes(this));
     }
 
-    /** Decodes what {@link #encode} has written. */
+    /** Decodes what {@link #encode} has written, also in an earlier version. */
     public static Roster decode(byte[] bytes) {
-        return FORMAT.from(ByteBuffer.wrap(bytes));
+        if (bytes[0] == WITH_DECISIONS) {
+            return FORMAT.from(ByteBuffer.wrap(bytes, 1, bytes.length - 1));
+        }
+        EarlierRoster earlier = new RecordFormats().of(EarlierRoster.class).from(ByteBuffer.wrap(bytes));
+        return new Roster(
+                earlier.founders(),
+                Maps.transformValues(
+                        earlier.members(),
+                        one -> new Member(one.generation(), one.folder(), one.address(), one.term())));
     }
 }

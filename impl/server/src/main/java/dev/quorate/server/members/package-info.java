@@ -59,5 +59,8 @@
  * <p>With Raft, a new folder is a new node, with {@linkplain dev.quorate.server.replica.NodeNames a name of its own}. The
  * leader removes the old node, and adds the new one as a learner. Raft is safe without the wait for all servers. But a
  * server that had not heard of the new folder would refuse it, even if the two were the only majority.
+ *
+ * <p>With Raft, only leaders admit and remove servers, and the decision of a later leader counts before any generation.
+ * {@code specs/raft/Rosters.tla} says why a late decision can neither shut out a voter nor bring a removed server back.
  */
 package dev.quorate.server.members;

@@ -10,7 +10,8 @@ public final class DiskFullException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    DiskFullException(String message, NoSpaceException cause) {
+    /** The message says what could not be saved. */
+    public DiskFullException(String message, NoSpaceException cause) {
         super(PREFIX + message, cause);
     }
 }

@@ -7,14 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
+import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
+import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Service;
+import dev.quorate.server.replica.Turns;
+import dev.quorate.server.storage.DiskFullException;
+import dev.quorate.server.storage.NoSpaceException;
 import dev.quorate.server.wire.Decoder;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,13 +169,107 @@ class MembershipTest {
     }
 
     @Test
-    void aRemovalWinsOverAnAdmissionOfTheSameGeneration() {
-        Roster without = FOUNDED.with(THREE, FOUNDED.members().get(THREE).removed());
-        hears(TWO, 2);
+    void theDecisionOfALaterLeaderWinsOverAnyGeneration() {
+        Member founder = FOUNDED.members().get(THREE);
+        Roster without = FOUNDED.with(THREE, founder.removed().byLeaderOf(1));
         hears(TWO, without);
-        assertEquals(without, one.roster());
-        hears(TWO, 2);
         assertTrue(one.wasRemoved(THREE));
+        hears(TWO, FOUNDED.with(THREE, founder.byLeaderOf(2)));
+        hears(TWO, without);
+        assertFalse(one.wasRemoved(THREE));
+    }
+
+    @Test
+    void aRemovalIsDoneWhenAMajorityHasSavedThatOfThisLeader() {
+        Member removed = FOUNDED.members().get(THREE).removed();
+        hears(TWO, FOUNDED.with(THREE, removed.byLeaderOf(1)));
+        one.begun(new Leader(2, Set.of()));
+        assertFalse(one.remove(THREE));
+        one.turn(0);
+        assertEquals(Optional.of(removed.byLeaderOf(2)), one.roster().member(THREE));
+        assertFalse(one.remove(THREE));
+        hears(TWO, one.roster());
+        assertTrue(one.remove(THREE));
+    }
+
+    @Test
+    void aLearnerIsConfirmedWhenAMajorityOfTheVotersHasSavedThat() {
+        one.begun(new Leader(2, Set.of(THREE)));
+        assertFalse(one.confirm(THREE));
+        one.turn(0);
+        hears(TWO, FOUNDED);
+        hears(THREE, one.roster());
+        assertFalse(one.confirm(THREE));
+        hears(TWO, one.roster());
+        assertTrue(one.confirm(THREE));
+    }
+
+    @Test
+    void aDeposedLeaderDoesNotUndoWhatItHasHeardFromALaterOne() {
+        one.begun(new Leader(2, Set.of()));
+        hears(TWO, FOUNDED.with(THREE, FOUNDED.members().get(THREE).byLeaderOf(3)));
+        one.remove(THREE);
+        one.turn(0);
+        assertFalse(one.wasRemoved(THREE));
+    }
+
+    /** Server 1 leads, and only server 2 votes beside it. */
+    private record Leader(long term, Set<NodeId> learners) implements Turns {
+        @Override
+        public long turn(long now) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Mailbox<Input> mailbox() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ReplicaStatus status() {
+            return new ReplicaStatus(ONE, "raft", Optional.of(ONE), term, 0, 0, 0, 0, 0, List.of());
+        }
+
+        @Override
+        public Optional<Configuration> configuration() {
+            return Optional.of(new Configuration(Set.of(ONE, TWO), learners, true));
+        }
+
+        @Override
+        public boolean isImpaired() {
+            return false;
+        }
+    }
+
+    @Test
+    void aRosterIsReadAsItWasSavedAndAlsoWithoutDecisions() {
+        Roster decided = FOUNDED.with(THREE, FOUNDED.members().get(THREE).byLeaderOf(7));
+        assertEquals(decided, Roster.decode(decided.encode()));
+        assertEquals(
+                FOUNDED,
+                Roster.decode(HexFormat.of()
+                        .parseHex("06023102320233060231020206613a31000232020406623a31000233020606633a3100")));
+    }
+
+    @Test
+    void aFullDiskRaisesAnAlarmWhileTheRosterCannotBeSaved() {
+        Membership full = new Membership(
+                ONE,
+                false,
+                FOUNDED,
+                Optional.of(FOUNDED),
+                silent,
+                roster -> {
+                    throw new DiskFullException("no space", new NoSpaceException("no space"));
+                },
+                Runnable::run,
+                new Mailbox<>(10, Input::bytes));
+        hear(
+                full,
+                new Notice(TWO, FOUNDED.with(THREE, FOUNDED.members().get(THREE).removed()), 1, false, false));
+        assertEquals(List.of("the disk is full, and the members cannot be saved"), full.alarms());
+        full.turn(Membership.SILENT_MICROS);
+        assertEquals(List.of(), full.alarms());
     }
 
     @Test
