@@ -9,6 +9,7 @@ import dev.quorate.paxos.multi.complete.Event;
 import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.paxos.multi.complete.MultiPaxosTiming;
 import dev.quorate.paxos.multi.complete.Node;
+import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.Compaction;
 import dev.quorate.server.replica.DiskHealth;
 import dev.quorate.server.replica.Replica;
@@ -174,5 +175,14 @@ public final class ProgressBugs {
             simulate = "raft bit-rot=2")
     public static boolean rottenLeaderStays() {
         return false;
+    }
+
+    @Bug(
+            value = "A server is added again while a deposed leader still saves its removal. All shut out a voter.",
+            in = Membership.class,
+            method = "confirm",
+            simulate = "raft resize=2")
+    public static boolean lateRemoval(NodeId id) {
+        return true;
     }
 }

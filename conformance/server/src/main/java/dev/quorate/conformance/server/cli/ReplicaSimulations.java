@@ -63,8 +63,8 @@ final class ReplicaSimulations {
         ClusterSimulation.silence();
         traced = new TracedProtocol(protocol, options.nodeIds(), logs);
         if (!traced.canGrow()
-                && options.profile().changes().stream().anyMatch(change -> change.startsWith("resize=1"))) {
-            throw new BadInputException("--set resize=1: only clusters of raft grow and shrink, and not with --log");
+                && options.profile().changes().stream().anyMatch(change -> change.matches("resize=[12].*"))) {
+            throw new BadInputException("--set resize: only clusters of raft grow and shrink, and not with --log");
         }
     }
 

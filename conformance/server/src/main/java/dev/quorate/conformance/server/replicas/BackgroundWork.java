@@ -32,7 +32,7 @@ final class BackgroundWork implements Executor, Pace {
     }
 
     void hang() {
-        hanging = Optional.of(new ArrayList<>());
+        hanging = hanging.or(() -> Optional.of(new ArrayList<>()));
     }
 
     void limitTo(long bytesPerSecond) {

@@ -125,6 +125,21 @@ final class Faults {
         }
     }
 
+    /** Lets the writes of a server's members end late, or fail for lack of space. Its snapshots fare the same. */
+    void delayMembers(SimulatedServer target, long micros, boolean isFull) {
+        if (isFull) {
+            tell("full disks", "the disk of %s is full for %d ms".formatted(target.id, micros / 1000));
+            target.refuseWrites();
+            environment.agenda.in(micros, lasting(() -> target.limitDisk(Long.MAX_VALUE)));
+        } else {
+            target.life().ifPresent(life -> {
+                tell("members saved late", "%s saves no members for %d ms".formatted(target.id, micros / 1000));
+                life.background.hang();
+                environment.agenda.in(micros, lasting(life.background::repair));
+            });
+        }
+    }
+
     private SimulatedServer other(SimulatedServer than, SplittableRandom random) {
         int size = cluster.servers.size();
         return cluster.servers.get((than.number + random.nextInt(1, size)) % size);

@@ -36,8 +36,8 @@ public final class ServerSettings {
             "zookeeper", 0, 1, "probability that a cluster serves the clients of ZooKeeper, and not of etcd");
     public static final Setting SICK = new Setting(
             "sick", 0, 1, "1 if a minority gets sick after the other faults, and stays so while clients write");
-    public static final Setting RESIZE =
-            new Setting("resize", 0, 1, "1 if some servers of Raft found the cluster, which then grows and shrinks");
+    public static final Setting RESIZE = new Setting(
+            "resize", 0, 2, "1 if a cluster of Raft grows and shrinks; 2 if its operator interrupts commands");
     public static final Setting SLOW_DISKS = new Setting(
             "slow-disks", 0, 2, "with sick=1: 1 for a large state and a slow minority; 2 if first a leader crawls");
     public static final Setting SMALL_DISKS = new Setting(

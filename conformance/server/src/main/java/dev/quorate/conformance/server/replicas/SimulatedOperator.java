@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 
 /** Founds a cluster, and changes its servers. It runs the code of {@code quorate admin}, in virtual time. */
 final class SimulatedOperator implements MemberChanges.Cluster {
-    private static final long RETRY_MILLIS = 100;
+    static final long RETRY_MILLIS = 100;
 
     private final SimulatedCluster cluster;
     private final long deadline;
@@ -28,13 +28,20 @@ final class SimulatedOperator implements MemberChanges.Cluster {
         faults.tell("clusters founded", "the founders are " + Faults.names(all.subList(0, cluster.founders)));
         found(all.get(random.nextInt(cluster.founders)));
         all.subList(cluster.founders, all.size()).forEach(server -> add(server, faults));
-        List<SimulatedServer> leaving = random.ints(all.size() - 1L, 0, all.size())
-                .distinct()
-                .mapToObj(all::get)
-                .toList();
+        List<SimulatedServer> leaving;
+        if (cluster.environment.settings.get(ServerSettings.RESIZE) > 1) {
+            leaving = new ImpatientOperator(cluster, this, faults, random).run();
+        } else {
+            leaving = random.ints(all.size() - 1L, 0, all.size())
+                    .distinct()
+                    .mapToObj(all::get)
+                    .toList();
+        }
         for (SimulatedServer server : leaving) {
             faults.tell("servers removed", server.id + " is removed");
-            new MemberChanges(this, doing -> {}, Duration.ofDays(1)).remove(server.id);
+            if (members().members().stream().anyMatch(member -> member.id().equals(server.id))) {
+                new MemberChanges(this, doing -> {}, Duration.ofDays(1)).remove(server.id);
+            }
         }
         for (SimulatedServer server : leaving) {
             server.listAll();
@@ -90,17 +97,22 @@ final class SimulatedOperator implements MemberChanges.Cluster {
 
     private <R extends Response> R ask(Request request, Class<R> expected) {
         while (true) {
-            Optional<R> answer = cluster.leader()
-                    .flatMap(SimulatedServer::life)
-                    .filter(life -> life.process.isRunning())
-                    .flatMap(life -> life.ask(request))
-                    .filter(expected::isInstance)
-                    .map(expected::cast);
+            Optional<R> answer = askOnce(request, expected);
             if (answer.isPresent()) {
                 return answer.get();
             }
             pause(RETRY_MILLIS);
         }
+    }
+
+    /** Empty if nobody leads, or the leader gives another answer. */
+    <R extends Response> Optional<R> askOnce(Request request, Class<R> expected) {
+        return cluster.leader()
+                .flatMap(SimulatedServer::life)
+                .filter(life -> life.process.isRunning())
+                .flatMap(life -> life.ask(request))
+                .filter(expected::isInstance)
+                .map(expected::cast);
     }
 
     @Override

@@ -61,6 +61,9 @@ final class SimulatedServer {
     private FaultyDisk disk;
     private Durability durability = new Durability();
     private Optional<Life> life = Optional.empty();
+    private Optional<Unmounted> unmounted = Optional.empty();
+
+    private record Unmounted(FaultyDisk disk, Durability durability) {}
 
     /** Whether nobody may start it. */
     private boolean isOff;
@@ -127,7 +130,7 @@ final class SimulatedServer {
                             millis,
                             durability::synced,
                             () -> new Response.Load(0, 0, 0)));
-            sockets = network.open(number, listed, process, parts.handler(), this::sends);
+            sockets = network.open(number, listed, process, parts.membership(), this::sends);
             parts.sendBy(sockets);
             if (foundsByItself && !hasBegun) {
                 parts.found();
@@ -345,6 +348,17 @@ final class SimulatedServer {
         crash(DiskFault.KILL, 0);
         disk = new FaultyDisk(random.nextLong());
         durability = new Durability();
+    }
+
+    /** Ends the process, and mounts the disk that this method has taken out last; at first an empty one. */
+    void swapDisk() {
+        Optional<Unmounted> earlier = unmounted;
+        unmounted = Optional.of(new Unmounted(disk, durability));
+        loseDisk();
+        earlier.ifPresent(other -> {
+            disk = other.disk();
+            durability = other.durability();
+        });
     }
 
     /** Flips one bit in each complete snapshot; if the fault lasts, also in each that the server writes later. */

@@ -64,7 +64,7 @@ final class Swarm {
         fill(Setting.HEAD_START, oneOf(0, 0, 0x1p31 - 4, 0x1p32 - 4));
         // Such runs take much longer.
         fill(ServerSettings.SICK, random.nextInt(8) == 0 ? 1 : 0);
-        fill(ServerSettings.RESIZE, random.nextInt(8) == 0 ? 1 : 0);
+        boolean resizes = random.nextInt(8) == 0;
         fill(ServerSettings.SLOW_DISKS, 0);
         fill(ServerSettings.SMALL_DISKS, oneOf(0, 0, 0, 1));
         fill(ServerSettings.LOCKERS, oneOf(0, 0, 2, 3));
@@ -72,6 +72,7 @@ final class Swarm {
         fill(ServerSettings.BIT_ROT, oneOf(0, 0, 0, 1, 0, 0, 0, 2));
         fill(ServerSettings.FSYNC, oneOf(0, 0, 5, 50));
         fill(ServerSettings.WATCHERS, oneOf(0, 2));
+        fill(ServerSettings.RESIZE, resizes ? oneOf(1, 2) : 0);
         if (!drawn.settings().equals(ServerSettings.ALL)
                 || drawn.settings().stream().anyMatch(drawn::isOpen)) {
             throw new IllegalArgumentException("expected a value for each of the ServerSettings");

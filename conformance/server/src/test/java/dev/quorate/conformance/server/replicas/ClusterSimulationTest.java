@@ -172,6 +172,16 @@ class ClusterSimulationTest {
         throw new AssertionError("no run has all of " + events);
     }
 
+    @Tag("long")
+    @Tag("sized")
+    @Test
+    void anOperatorMayInterruptAnyCommand() {
+        Profile profile = ServerProfiles.CALM.with(ServerSettings.RESIZE, 2).with(Setting.CLIENTS, 1);
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 10); seed++) {
+            assertTrue(run("raft", profile, seed).statistics().of("commands interrupted") > 0, "seed " + seed);
+        }
+    }
+
     /** If a new disk kept the name of the old one, about one run in seven would lose committed entries. */
     @Tag("long")
     @Tag("sized")
