@@ -57,7 +57,7 @@ final class Reports {
         public void serialize(Value value, JsonGenerator out, SerializerProvider others) throws IOException {
             Integer number = numbers.putIfAbsent(value, numbers.size());
             if (number == null) {
-                out.writeString(value.toString());
+                out.writeString(ValueParser.textOf(value));
             } else {
                 out.writeNumber(number);
             }
