@@ -46,7 +46,7 @@ public final class ModelFile {
     private static final Pattern SECTION = Pattern.compile("(?=[A-Z_])\\b(" + String.join("|", KEYWORDS) + ")\\b");
 
     /** With a name in brackets, a constant gets the value only in that module. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("(\\w+)\\s*(=|<-)\\s*(?:\\[\\s*\\w+\\s*])?\\s*");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(\\w+)\\s*(=|<-)(?:\\s*\\[\\s*\\w+\\s*])?");
 
     private final Path file;
 
@@ -408,7 +408,7 @@ public final class ModelFile {
     private Map<String, Value> constants() {
         String body = sections.getOrDefault("CONSTANT", "");
         Map<String, Value> constants = new LinkedHashMap<>();
-        Matcher assignment = ASSIGNMENT.matcher(body);
+        Matcher assignment = ASSIGNMENT.matcher(withoutStrings(body));
         boolean found = assignment.find();
         while (found) {
             String name = assignment.group(1);
