@@ -328,8 +328,10 @@ public final class ModelFile {
         Expectation expectation = tags.expectation();
         boolean oneWorker =
                 expectation.violates().isPresent() || expectation.depth().isPresent();
-        int workers = Math.toIntExact(tags.number("workers").orElse(oneWorker || expectation.isQuick() ? 1 : 0));
-        if (oneWorker && workers != 1) {
+        long workers = tags.number("workers").orElse(oneWorker || expectation.isQuick() ? 1 : 0);
+        if (workers != (int) workers) {
+            throw wrong("@workers " + workers + ": this number is too large");
+        } else if (oneWorker && workers != 1) {
             throw wrong("@workers " + workers
                     + ": only 1 worker gives an exact depth, and an exact state count for a violation");
         }
@@ -351,7 +353,7 @@ public final class ModelFile {
                 modulePath,
                 file,
                 size(tags),
-                workers,
+                (int) workers,
                 expectation,
                 tags.get("trace"),
                 conformable(tags, expectation),

@@ -1,6 +1,7 @@
 package dev.quorate.checker.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.checker.value.Value;
 import java.io.IOException;
@@ -27,5 +28,10 @@ class ModelFileTest {
         assertEquals(
                 Map.of("Label", Value.of("zone=utc"), "Hours", Value.of(12)),
                 model.configuration().constants());
+    }
+
+    @Test
+    void aHugeNumberOfWorkersIsBadInput() {
+        assertThrows(BadInputException.class, () -> read("\\* @workers 3000000000"));
     }
 }
