@@ -54,11 +54,7 @@ public record Model(
             List<String> invariants,
             List<String> constraints,
             boolean mergesStates,
-            Optional<String> derived) {
-        /** A configuration of which nothing needs to be known. */
-        public static final Configuration UNREAD =
-                new Configuration(Map.of(), List.of(), List.of(), List.of(), List.of(), false, Optional.empty());
-    }
+            Optional<String> derived) {}
 
     /** The name on the command line: {@code spec/name}. */
     public String id() {
