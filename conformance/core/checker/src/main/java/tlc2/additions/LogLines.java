@@ -31,7 +31,10 @@ public final class LogLines {
     private static final IdentityHashMap<Value, SourceLine> LINES = new IdentityHashMap<>();
     private static final Set<SourceLine> REACHED = new HashSet<>();
 
-    /** The last state that has taken a line by a name. Only its first counts, because a spec may look ahead. */
+    /**
+     * The last state that has read a line with a plain name as its index. Only its first such read counts, because a
+     * spec may look ahead.
+     */
     private static TLCState state;
 
     private static SourceLine last;

@@ -99,7 +99,10 @@ final class Captures {
                 && !fixed.contains(name);
     }
 
-    /** The modules of an instance do not know it, so they hand nothing to it. */
+    /**
+     * Whether an operator is passed inside the instantiated module, or one that it extends. These cannot refer to the
+     * instance, so they pass nothing to it.
+     */
     private static boolean isPassedWithin(SubstInNode instance, SemanticNode operator) {
         ModuleNode module = instance.getInstantiatedModule();
         return operator instanceof OpArgNode given

@@ -39,7 +39,7 @@ public final class Simulations {
 
     private Simulations() {}
 
-    /** Replaces its search for initial states. It ignores what a property says about them. */
+    /** Replaces the simulator's search for initial states, which ignores what a property says about them. */
     public static StateVec initialStates(ITool tool) {
         if (NewKeywords.hasPostcondition()) {
             Assert.fail(Overrides.UNSUPPORTED

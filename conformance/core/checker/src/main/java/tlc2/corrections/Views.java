@@ -31,7 +31,7 @@ public final class Views {
         queue.sEnqueue(state);
     }
 
-    /** Replaces the writing of S. */
+    /** Writes the filtered set where TLC would write S for {@code {x \in S : P}}. */
     public static void write(Value unfiltered, IValueOutputStream out, SetPredValue filter) throws IOException {
         filter.toSetEnum().write(out);
     }

@@ -44,7 +44,10 @@ public final class EarlyLiveness {
         isSpent = false;
     }
 
-    /** Never. TLC would suspend its workers for nothing, and may miss the moment at which the last one stops. */
+    /**
+     * Turns off TLC's periodic check. It would suspend the workers for nothing, and may miss the moment at which the
+     * last one stops.
+     */
     public static boolean isDueByClock(ILiveCheck graph) {
         return false;
     }

@@ -91,7 +91,7 @@ public final class Coverage {
         return AROUND.getOrDefault(action, List.of());
     }
 
-    /** Does work whose actions are no steps of the search. That must stand still meanwhile. */
+    /** Does work whose actions do not count as fired. The search must not run meanwhile. */
     public static <T> T ignoring(Supplier<T> work) {
         Set<SemanticNode> before = Set.copyOf(FIRED);
         try {

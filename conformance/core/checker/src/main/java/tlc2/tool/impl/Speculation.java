@@ -4,14 +4,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Limits an evaluation that TLC would not make. It may never end, although the spec is fine. */
+/**
+ * Limits a speculative evaluation: one that the engine makes and TLC would not. It may never end, although the spec is
+ * fine.
+ */
 public final class Speculation {
     /** Enough for the usual conditions and arguments, and cheap enough for each element of a set. */
     public static final int SHORT = 10_000;
 
     private static final ThreadLocal<Speculation> CURRENT = new ThreadLocal<>();
 
-    /** Mostly 0, which is faster to find out than that this thread has none. */
+    /** The number of speculations on all threads. It is mostly 0, and faster to read than the thread-local. */
     private static final AtomicInteger RUNNING = new AtomicInteger();
 
     private long left;

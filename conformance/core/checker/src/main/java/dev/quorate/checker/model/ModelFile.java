@@ -138,7 +138,7 @@ public final class ModelFile {
                 reader.configuration(reader.constants(), List.of()));
     }
 
-    /** The text of a configuration with other values for those of these constants that have a line of their own. */
+    /** Gives constants new values in a configuration. Only an assignment on its own, indented line is changed. */
     public static String withValues(String configuration, Map<String, Value> constants) {
         return Pattern.compile("(?m)^ +(\\w+) (=|<-) .*")
                 .matcher(configuration)
@@ -446,7 +446,7 @@ public final class ModelFile {
         return body.isEmpty() ? List.of() : List.of(body.split("[\\s,]+"));
     }
 
-    /** Reports what only TLC may understand. With a configuration for plain TLC, leaves that to TLC. */
+    /** Refuses text that we cannot parse, unless the configuration is for plain TLC, which may understand it. */
     private void refuse(String problem) {
         if (!isPlain) {
             throw wrong(problem);

@@ -176,7 +176,7 @@ public final class ModuleFiles {
         return all;
     }
 
-    /** Nobody has named the folder above {@code models}, and it may be open to all users. */
+    /** Whether this is the folder above {@code models}. The user has not chosen it, and others may write to it. */
     private boolean isAbove(Path folder) {
         return !home().equals(folder) && Catalog.folderOf(root).equals(folder);
     }
@@ -185,7 +185,7 @@ public final class ModuleFiles {
         return Project.trusted(file, home(), "Move the models elsewhere");
     }
 
-    /** Those of them that list their overrides in a class {@code TLCOverrides}. TLC takes only the first such class. */
+    /** The folders and jars that list their overrides in a class {@code TLCOverrides}. TLC loads only the first. */
     public List<Path> indexes() {
         return entriesWithCode()
                 .filter(entry -> Library.has(entry, INDEX) && fitsBundledTlc(entry))
@@ -196,7 +196,10 @@ public final class ModuleFiles {
         return Stream.concat(entries.stream(), FOREIGN_INDEXES.stream()).distinct();
     }
 
-    /** The same for an official TLC with these jars, where the CommunityModules' class competes with the spec's own. */
+    /**
+     * Like {@link #indexes}, for an official TLC with these jars. There, the CommunityModules' class competes with the
+     * spec's own.
+     */
     public List<Path> indexesAfter(List<Path> jars) {
         List<Path> own = Stream.concat(
                         indexes().stream(), jars.stream().filter(jar -> Library.has(jar, INDEX) && fitsBundledTlc(jar)))
@@ -272,7 +275,10 @@ public final class ModuleFiles {
                 .collect(Collectors.joining());
     }
 
-    /** Refuses overrides that would mix the bundled TLC with another, or that may vanish with it and leave their placeholders. */
+    /**
+     * Refuses a library that contains another TLC, or whose {@code TLCOverrides} may silently skip overrides. TLC would
+     * then evaluate their placeholder definitions.
+     */
     public void requireFitForBundledTlc() {
         // An index comes first on the class path, and so does what its manifest names.
         for (Path entry : Stream.concat(Library.withLinked(indexes()).stream(), overrides().stream())

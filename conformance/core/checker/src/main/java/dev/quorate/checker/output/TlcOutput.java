@@ -361,7 +361,10 @@ public final class TlcOutput {
                                 .map(names -> names.lines().toList())));
     }
 
-    /** TLC says this of each loop that it has printed up to its first state again. Its number is that of the loop's second state. */
+    /**
+     * TLC also reports stuttering after a longer loop, which it has printed up to the repetition of its first state.
+     * The message then has the number of the loop's second state.
+     */
     private void endWithStuttering(String text) {
         int last = trace.size() - 1;
         Matcher second = BACK.matcher(text);

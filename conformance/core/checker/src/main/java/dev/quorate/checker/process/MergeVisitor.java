@@ -23,7 +23,10 @@ final class MergeVisitor implements GraphVisitor<Boolean> {
     /** The same, each paired with that of its view. A view may depend on more than the state. */
     private final LongSet kept = new LongOpenHashSet();
 
-    /** Those of the others. With several workers, the edge that keeps a state may be reported later. */
+    /**
+     * The same pairs for the states that TLC has dropped as duplicates. With several workers, the edge that keeps a
+     * state may be reported later.
+     */
     private final LongSet dropped = new LongOpenHashSet();
 
     private final ITool tool = TLCGlobals.mainChecker.tool;

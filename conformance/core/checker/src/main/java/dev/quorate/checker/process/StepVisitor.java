@@ -53,7 +53,7 @@ final class StepVisitor implements GraphVisitor<StepVisitor.Report> {
     /** The values by their fingerprints. Most states share most of their values. */
     private final Map<Long, Value> values = new ConcurrentHashMap<>();
 
-    /** Everything in the lists below, with 0 for its place. */
+    /** The states, arrivals and side effects found so far, with 0 in place of the fingerprint {@code from}. */
     private final Set<Object> seen = ConcurrentHashMap.newKeySet();
 
     private final Queue<NodeState> initial = new ConcurrentLinkedQueue<>();

@@ -174,7 +174,7 @@ public final class ModuleTexts {
         return !following.isEmpty();
     }
 
-    /** Whether the definitions of another root are this one's, too, and all its modules have the same text here. */
+    /** Whether this spec includes the root module of another, and has the same text for all modules of that one. */
     public boolean includes(ModuleTexts other) {
         Set<String> included = new HashSet<>();
         include(files.rootName(), included);

@@ -82,7 +82,7 @@ final class PlusCal {
         return Optional.of(new Difference(excuse.isEmpty(), what + remark));
     }
 
-    /** Why a translation may differ although the algorithm is the same as then. */
+    /** Why a translation may differ although its algorithm has not changed. */
     private static Optional<String> excuse(Syntax syntax, String module, String fresh, List<String> changed) {
         Matcher old = find(TRANSLATION, module).orElseThrow();
         boolean isEdited = !checksum("tla", module).equals(Optional.of(crc(old.group("body"))));

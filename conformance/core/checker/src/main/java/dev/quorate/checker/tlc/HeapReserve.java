@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Decides who fails when the heap is full. The JVM would hit whichever thread allocates next, which may check another model or
- * print the results. But first it must free all soft references. So a reserve lets those threads go on, while the work that
- * can do without the heap sees that the reserve is gone, and gives way.
+ * Decides which thread fails when the heap is full. The JVM would pick whichever allocates next, which may check
+ * another model or print the results. But first it must free all soft references, such as this reserve. Work inside
+ * {@link #givingWay} sees that the reserve is gone and aborts, so that the other threads can go on.
  */
 public final class HeapReserve {
     private static final int BYTES = (int) Math.min(Runtime.getRuntime().maxMemory() / 16, 16 << 20);

@@ -149,12 +149,12 @@ public record TlcResult(
                 Verdict.UNDECIDED, -1, Optional.empty(), why, 0, distinct, 0, time, List.of(), OptionalInt.empty());
     }
 
-    /** The result of a search that says nothing before its time is over. */
+    /** The result of a search that has exceeded its time limit. */
     public static TlcResult tooLate(Duration limit) {
         return undecided(TimeLimit.message(Optional.of(limit)), 0, limit);
     }
 
-    /** The same result with more words for its trace: the states may have gained the variable {@code event}. */
+    /** The same result with another trace, and the names of its steps. */
     public TlcResult withTrace(List<Map<String, Value>> states, List<String> actions) {
         return with(states, new Details(details.places, actions, details.printed, details.neverFired));
     }

@@ -41,8 +41,8 @@ public final class ValueParser {
     }
 
     /**
-     * Parses a value. A text that is none of ours, such as {@code Seq(Nat)} or {@code 1..2000000}, is kept as the name of
-     * a model value, and so is shown as it was written.
+     * Parses a value. A text that {@link #parse} rejects, such as {@code Seq(Nat)} or {@code 1..2000000}, is kept as
+     * the name of a model value, and so is shown as it was written.
      */
     public static Value parseOrKeep(String text) {
         try {
