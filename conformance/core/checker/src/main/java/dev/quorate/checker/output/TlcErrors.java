@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tlc2.additions.Overrides;
+import tlc2.output.EC;
 import tlc2.tool.ErrorReplay;
 
 /**
@@ -55,8 +56,23 @@ final class TlcErrors {
                     + "|does not support action composition|encountered a temporal formula|the value of a variable contains \\{ <");
 
     /** Memory, the disk, and bugs of TLC. */
-    private static final Set<Integer> SYSTEM =
-            Set.of(1001, 1002, 1003, 2125, 2126, 2127, 2128, 2129, 2161, 2162, 2163, 2167, 2174, 2175, 2254);
+    private static final Set<Integer> SYSTEM = Set.of(
+            EC.SYSTEM_OUT_OF_MEMORY,
+            EC.SYSTEM_OUT_OF_MEMORY_TOO_MANY_INIT,
+            EC.SYSTEM_OUT_OF_MEMORY_LIVENESS,
+            EC.SYSTEM_ERROR_READING_POOL,
+            EC.SYSTEM_CHECKPOINT_RECOVERY_CORRUPT,
+            EC.SYSTEM_ERROR_WRITING_POOL,
+            EC.TLC_BUG,
+            EC.SYSTEM_DISKGRAPH_ACCESS,
+            EC.SYSTEM_DISK_IO_ERROR_FOR_FILE,
+            EC.SYSTEM_METADIR_EXISTS,
+            EC.SYSTEM_METADIR_CREATION_ERROR,
+            EC.SYSTEM_UNABLE_TO_OPEN_FILE,
+            EC.SYSTEM_ERROR_READING_STATES,
+            EC.SYSTEM_ERROR_WRITING_STATES,
+            // The bundled TLC has no name for this code.
+            2254);
 
     private static final Pattern RESOURCES =
             Pattern.compile("lang\\.OutOfMemoryError|Java heap space|GC overhead|ran out of memory|No space left"
