@@ -17,11 +17,9 @@ import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.FileDisk;
 import dev.quorate.server.storage.Options;
 import dev.quorate.server.zookeeper.ClientPort;
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -94,7 +92,8 @@ public final class Server implements AutoCloseable {
         zookeeper = openZooKeeper();
         undo.push(() -> zookeeper.ifPresent(ClientPort::close));
         etcd = openEtcd();
-        var unused = measuring.scheduleWithFixedDelay(() -> diskBytes = measureFolder(), 0, 1, TimeUnit.SECONDS);
+        File data = config.data().toFile();
+        var unused = measuring.scheduleWithFixedDelay(() -> diskBytes = size(data), 0, 1, TimeUnit.SECONDS);
         // Must come last, because the replica starts here and uses the fields above.
         turns = new ReplicaLoop(replica, transport.thread(), this::failed);
     }
@@ -150,14 +149,12 @@ public final class Server implements AutoCloseable {
         return worker;
     }
 
-    /** Files that are deleted meanwhile do not count. */
-    private long measureFolder() {
-        try (Stream<Path> files = Files.walk(config.data())) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
-        } catch (IOException | UncheckedIOException e) {
-            LOG.debug("{}: cannot tell the size of {}", config.id(), config.data(), e);
-            return 0;
-        }
+    /** Follows links. Skips files that are deleted meanwhile, and the contents of unreadable folders (lost+found). */
+    private static long size(File file) {
+        File[] contents = file.listFiles();
+        return contents == null
+                ? file.length()
+                : Stream.of(contents).mapToLong(Server::size).sum();
     }
 
     private Transport openTransport() throws IOException {

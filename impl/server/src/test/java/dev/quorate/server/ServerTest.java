@@ -121,6 +121,19 @@ class ServerTest {
         }
     }
 
+    @Test
+    void theSizeOfADataFolderBehindALinkIsKnown(@TempDir Path mounted) throws IOException {
+        Files.createSymbolicLink(folder.resolve("1"), mounted);
+        try (TestCluster cluster = TestCluster.of(1, folder);
+                Connector client = new Connector(Map.of(Connector.CLUSTER, "quorate"), Optional.empty())) {
+            long logBytes = Files.size(mounted.resolve("log-0000000000000000001"));
+            Await.until("the size includes the log", () -> {
+                var status = (Response.ServerStatus) ask(client, cluster, Wire.write(new Request.Status()));
+                return status.load().diskBytes() >= logBytes;
+            });
+        }
+    }
+
     private static Response ask(Connector client, TestCluster cluster, byte[] request) {
         return Wire.response(client.ask(cluster.address(ONE), request, Duration.ofSeconds(20))
                 .join());

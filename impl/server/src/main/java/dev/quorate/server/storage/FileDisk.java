@@ -75,7 +75,10 @@ public final class FileDisk implements Disk {
         for (Path at = folder.toAbsolutePath(); at != null && !Files.exists(at); at = at.getParent()) {
             made.add(at);
         }
-        Files.createDirectories(folder);
+        // Older JDKs refuse a link to a folder (JDK-8294193).
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
         for (Path each : made) {
             forceFolder(each.getParent());
         }
