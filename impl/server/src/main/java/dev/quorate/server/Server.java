@@ -145,7 +145,7 @@ public final class Server implements AutoCloseable {
     private Thread thread(Runnable task, String name) {
         Thread worker = new Thread(task, name + "-" + config.id());
         worker.setDaemon(true);
-        worker.setUncaughtExceptionHandler((where, why) -> failure.complete(why));
+        worker.setUncaughtExceptionHandler((where, why) -> failed(why));
         return worker;
     }
 
@@ -201,14 +201,18 @@ public final class Server implements AutoCloseable {
     }
 
     private void failed(Throwable why) {
-        if (why instanceof DiskException) {
-            LOG.error("{}: replica stopped because its disk failed: {}", config.id(), why.getMessage());
-        } else if (why instanceof StateComparison.WrongStateException) {
-            LOG.error("{}: replica stopped because {}", config.id(), why.getMessage());
-        } else {
-            LOG.error("{}: replica stopped because of a bug in Quorate", config.id(), why);
+        try {
+            if (why instanceof DiskException) {
+                LOG.error("{}: replica stopped because its disk failed: {}", config.id(), why.getMessage());
+            } else if (why instanceof StateComparison.WrongStateException) {
+                LOG.error("{}: replica stopped because {}", config.id(), why.getMessage());
+            } else {
+                LOG.error("{}: replica stopped because of a bug in Quorate", config.id(), why);
+            }
+        } finally {
+            // With a full heap, logging can fail, too.
+            failure.complete(why);
         }
-        failure.complete(why);
     }
 
     /**

@@ -208,6 +208,24 @@ class ServerTest {
     }
 
     @Test
+    void aBugOnTheDiskThreadIsLoggedWithItsStackTrace() {
+        NodeId id = new NodeId("buggy");
+        InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (Logs logs = new Logs();
+                Server server = Server.start(ServerConfig.of(id, Map.of(id, any), folder, "raft", any))) {
+            server.found();
+            Await.until("it leads", () -> server.status().leads());
+            Thread disk = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().equals("disk-buggy"))
+                    .findFirst()
+                    .orElseThrow();
+            disk.getUncaughtExceptionHandler().uncaughtException(disk, new IllegalStateException("planted"));
+            assertTrue(server.failure().isDone());
+            assertEquals(1, logs.lines("IllegalStateException: planted"), logs::text);
+        }
+    }
+
+    @Test
     void aDamagedEndOfTheLogIsReported() throws IOException {
         try (Logs logs = new Logs();
                 TestCluster cluster = TestCluster.of(1, folder)) {
