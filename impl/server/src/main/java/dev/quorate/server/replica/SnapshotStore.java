@@ -71,7 +71,7 @@ public final class SnapshotStore {
                 Optional<SnapshotReference> snapshot = named(name);
                 if (snapshot.isPresent()) {
                     store.present.add(snapshot.get().command());
-                } else {
+                } else if (name.equals(WRITTEN) || name.equals(RECEIVED)) {
                     store.folder.delete(name);
                 }
             }

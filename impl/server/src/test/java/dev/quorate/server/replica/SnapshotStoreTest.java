@@ -67,6 +67,17 @@ class SnapshotStoreTest {
     }
 
     @Test
+    void theFilesOfAnOperatorAreLeftAlone() throws IOException {
+        open(data).write(machine, contents);
+        Path snapshotFile = file(data);
+        Path copy = Files.copy(snapshotFile, Path.of(snapshotFile + ".bak"));
+        Path old = Files.createDirectory(snapshotFile.resolveSibling("old"));
+        Files.copy(snapshotFile, old.resolve("copy"));
+        assertEquals(1, open(data).count());
+        assertTrue(Files.exists(copy));
+    }
+
+    @Test
     void aCleanupKeepsTheNewestSnapshotEvenIfNothingRefersToIt() {
         SnapshotStore store = open(data);
         SnapshotFile<State> newer =
