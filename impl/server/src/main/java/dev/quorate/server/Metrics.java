@@ -165,11 +165,8 @@ final class Metrics implements AutoCloseable {
         gauge(name, description, () -> part.apply(replica.status()));
     }
 
-    private void gauge(String name, String description, Supplier<Number> value, String... tags) {
-        Gauge.builder("quorate." + name, value)
-                .description(description)
-                .tags(tags)
-                .register(registry);
+    private void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder("quorate." + name, value).description(description).register(registry);
     }
 
     /** All metrics in Prometheus format. */
