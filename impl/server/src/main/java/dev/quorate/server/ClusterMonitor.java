@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 final class ClusterMonitor implements AutoCloseable {
     private static final long LOOK_MILLIS = 100;
 
-    /** All who look at about the same time see the same. */
+    /** How long a description of the cluster is cached. */
     private static final Duration FRESH = Duration.ofMillis(400);
 
     private static final int ELECTIONS = 20;

@@ -267,8 +267,8 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * Shuts the server down: refuses new requests, hands over the leadership if this server leads, and closes all
-     * connections and files. Open requests get no answer. Returns when everything is closed.
+     * Shuts the server down: hands over the leadership if this server leads, and closes all connections and files.
+     * Open requests get no answer. Returns when everything is closed.
      */
     @Override
     public void close() {

@@ -42,8 +42,8 @@ final class SalvagedLog<N, E> {
     }
 
     /**
-     * Why a record was left out, with all that follow it. It may be in a block of an older file, which only the end of the
-     * checkpoint shows.
+     * Why a record with a valid checksum could not be replayed; all later ones are left out, too. It may be in a stale
+     * block of an older file, which is detected only at the end of the checkpoint.
      */
     Optional<RuntimeException> nonsense() {
         return nonsense;

@@ -181,13 +181,16 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
         return server(epochs(s.zab()), replay(history, record, in), initial);
     }
 
-    /** The lost ones may have begun an initial history. */
+    /** The lost records may have begun an initial history. */
     @Override
     public ServerState afterLostRecords(ServerState s) {
         return server(epochs(s.zab()), s.zab().history(), s.zab().history());
     }
 
-    /** A leader truncates only what is not committed so far. Any record that is not of the initial history may have ended that. */
+    /**
+     * Finds where a leader has truncated the initial history: the entries after that were not committed then. Any
+     * record that does not change the initial history may have ended that synchronization, so it resets the answer.
+     */
     @Override
     public long lastToStay(long before, Decoder in) {
         long last = before;

@@ -109,7 +109,10 @@ public final class AppliedState<S, A> {
         return summary.bytes();
     }
 
-    /** An estimate of the bytes that have left the state. Whoever has called {@link #hold} keeps the later ones in memory. */
+    /**
+     * An estimate of all bytes that were deleted or overwritten. Its growth since a call of {@link #hold} is the memory
+     * that only the held state still needs.
+     */
     public long discardedBytes() {
         return discarded.sum();
     }

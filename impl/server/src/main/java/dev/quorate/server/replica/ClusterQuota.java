@@ -75,7 +75,7 @@ public final class ClusterQuota {
         }
     }
 
-    /** Machines of one kind differ a little in their memory. */
+    /** Tolerates a difference of a quarter, because even similar machines differ a little in their memory. */
     Optional<String> alarm() {
         return Math.abs(own - ofMajority) > own / 4
                 ? Optional.of(

@@ -68,7 +68,9 @@ public final class Compaction {
     /** How often a snapshot was due again since the last success. */
     private int retries;
 
+    /** The least weight of entries between two snapshots. It is random, so that replicas compact at different times. */
     private int timeout;
+
     private long replaceAt = Long.MIN_VALUE;
 
     /** The weight of the applied entries that this replica's own snapshots have replaced. */

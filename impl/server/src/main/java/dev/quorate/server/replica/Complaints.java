@@ -62,7 +62,7 @@ final class Complaints implements Service {
 
     private long now;
 
-    /** That of the last leader that this server has known. */
+    /** The term of the last leader that this server has known. */
     private long term = -1;
 
     private boolean leads;

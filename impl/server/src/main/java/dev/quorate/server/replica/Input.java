@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /** An input of a replica. The replica thread calls each reply callback once; the callback must not block. */
 public sealed interface Input {
 
-    /** What it counts in the {@link Mailbox}. The client ports limit their own requests. */
+    /** Its size for the limit of the {@link Mailbox}. The client ports limit their own requests. */
     default int bytes() {
         return 0;
     }

@@ -26,7 +26,7 @@ public final class Mailbox<T> {
     private final AtomicInteger size = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
-    /** Whether the taker was called, and has not begun to look. */
+    /** Whether the consumer was woken, and has not called {@link #listen} since. */
     private final AtomicBoolean woken = new AtomicBoolean();
 
     private volatile Runnable onWake = () -> {};
@@ -88,17 +88,17 @@ public final class Mailbox<T> {
         return queue.isEmpty();
     }
 
-    /** Sets what calls the taker, from any thread. It is called at most once between two calls of {@link #listen}. */
+    /** Sets the task that wakes the consumer. Any thread may run it, at most once after each {@link #listen}. */
     public void onWake(Runnable wake) {
         onWake = wake;
     }
 
-    /** The taker is about to look for work, and must be called again for whatever comes from now on. */
+    /** The consumer is about to look for work, and must be woken again for whatever comes from now on. */
     public void listen() {
         woken.set(false);
     }
 
-    /** Calls the taker, even if there is no item. */
+    /** Wakes the consumer, even if there is no item. */
     public void wake() {
         if (!woken.get() && woken.compareAndSet(false, true)) {
             onWake.run();

@@ -195,7 +195,7 @@ public final class Replica<S, E, M> implements Turns {
     private volatile Optional<Configuration> configuration;
     private volatile boolean impaired;
 
-    /** Its leader may be to blame, so it still helps to depose that. */
+    /** Not part of {@link #impaired}: the leader may be to blame, so this replica must still help to depose it. */
     private volatile boolean isFarBehind;
 
     /**

@@ -29,7 +29,7 @@ public record SnapshotFile<S>(Header header, S state) {
      */
     public record Header(long applied, StateSummary summary) {
         static Header read(ReadableByteChannel in, Path file) throws IOException {
-            // The number at 2 was a counter of the key-value store. Its records contain it as well.
+            // numbers[2] is unused. Earlier releases kept a counter of the key-value store there.
             long[] numbers = FileHeader.SNAPSHOT.read(in, file, 0);
             return new Header(numbers[1], new StateSummary(numbers[3], numbers[4]));
         }

@@ -121,7 +121,7 @@ public final class SnapshotStore {
                 : Optional.empty();
     }
 
-    /** Whether the store has the snapshot that these commands of a protocol refer to. No commands need no snapshot. */
+    /** Whether the store has the snapshot that these commands of a protocol refer to. True for an empty list. */
     public boolean has(List<Command> reference) {
         return reference.isEmpty() || present.contains(reference.get(0));
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BackupStream implements AutoCloseable {
 
-    /** Each backup takes a thread, and keeps an old state in memory. One more at a port always ends the oldest. */
+    /** Each backup takes a thread, and keeps an old state in memory. A port that has this many ends its oldest. */
     public static final int MAX_AT_ONCE = 4;
 
     /** What a receiver is told if its backup ends early. */

@@ -42,7 +42,7 @@ import java.util.function.Supplier;
  * requests, messages and the passing of time into events, and carries out the messages that result. Its timers decide
  * when something is tried, and never whether it is safe.
  *
- * <p>The other methods run in the turns of the replica. Only those of {@link ReplicatedService} may be called by any thread.
+ * <p>Any thread may call the methods of {@link ReplicatedService}. All others run in the turns of the replica.
  */
 public final class ForwardingService<C, A, S> implements ReplicatedService<C, A, S>, Service {
     /** If the oldest command has no answer for this many microseconds, all are sent again. */

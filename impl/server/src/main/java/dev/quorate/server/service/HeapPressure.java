@@ -7,7 +7,10 @@ import java.lang.management.ManagementFactory;
 final class HeapPressure {
     private final long collectionsBefore = fullCollections();
 
-    /** Whether there was a full collection since this object was made, and the last one of old objects has left the heap over two thirds full. */
+    /**
+     * Whether there was a full collection since this object was made, and the old generation took over two thirds of
+     * the heap after its last collection.
+     */
     boolean isHigh() {
         return fullCollections() > collectionsBefore
                 && ManagementFactory.getMemoryPoolMXBeans().stream()

@@ -71,7 +71,7 @@ public interface ServerView {
      * Changes the members of the cluster. The result is complete when everything is done. It fails with an {@link
      * UnsupportedOperationException} if the protocol cannot do this, and otherwise with the reason.
      *
-     * @param joining the ids of servers to add. Those of members may have lost their disks; they are replaced
+     * @param joining the ids of servers to add. One that is a member already is replaced, as after a lost disk
      * @param leaving the ids of members to remove
      */
     CompletableFuture<?> change(Set<String> joining, Set<String> leaving);

@@ -121,7 +121,10 @@ public final class FileDisk implements Disk {
         }
     }
 
-    /** On a network's file system, even this question can hang, and the replica's thread asks it. It then gets the last answer. */
+    /**
+     * On a network file system, this query can hang. The replica's thread makes it, so it waits only briefly, and then
+     * gets the previous answer.
+     */
     @Override
     public long freeBytes(Path folder) {
         if (question.isDone() && System.nanoTime() - askedAt >= FRESH_NANOS) {
@@ -182,7 +185,7 @@ public final class FileDisk implements Disk {
                 : failure;
     }
 
-    /** Java reports no error number, and the message may be in another language. Then the free space decides. */
+    /** Java reports no error number, and the message may be translated. For a write, free space then decides. */
     static boolean lacksSpace(IOException failure, Path file, long wanted) {
         String message = String.valueOf(failure.getMessage());
         if (message.contains("No space left")

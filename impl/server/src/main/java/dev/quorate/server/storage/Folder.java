@@ -30,12 +30,12 @@ public record Folder(Disk disk, Path path, LongAdder fsyncs, LongAdder streamed)
         return disk.list(path);
     }
 
-    /** Opens an existing file. */
+    /** Opens a file; see {@link Disk#open}. */
     public DiskFile open(String name) throws IOException {
         return disk.open(file(name));
     }
 
-    /** Opens an existing file, to read it from its start. */
+    /** Opens a file, to read or write it from its start. */
     public FileStream stream(String name) throws IOException {
         return new FileStream(open(name), this);
     }
