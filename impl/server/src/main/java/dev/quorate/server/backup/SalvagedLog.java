@@ -22,7 +22,7 @@ final class SalvagedLog<N, E> {
     private N beforeDamage;
     private long lastToStay = Long.MAX_VALUE;
     private Optional<N> withLaterRecords = Optional.empty();
-    private Optional<RuntimeException> nonsense = Optional.empty();
+    private Optional<RuntimeException> replayFailure = Optional.empty();
 
     SalvagedLog(ProtocolAdapter<N, E, ?> adapter, NodeId id) {
         this.adapter = adapter;
@@ -32,12 +32,12 @@ final class SalvagedLog<N, E> {
 
     void replay(ByteBuffer record) {
         try {
-            if (nonsense.isEmpty()) {
+            if (replayFailure.isEmpty()) {
                 beforeDamage = adapter.codec().replayAll(beforeDamage, new Decoder(record.duplicate()));
                 lastToStay = adapter.codec().lastToStay(lastToStay, new Decoder(record));
             }
         } catch (Decoder.MalformedException | IllegalArgumentException e) {
-            nonsense = Optional.of(e);
+            replayFailure = Optional.of(e);
         }
     }
 
@@ -45,8 +45,8 @@ final class SalvagedLog<N, E> {
      * Why a record with a valid checksum could not be replayed; all later ones are left out, too. It may be in a stale
      * block of an older file, which is detected only at the end of the checkpoint.
      */
-    Optional<RuntimeException> nonsense() {
-        return nonsense;
+    Optional<RuntimeException> replayFailure() {
+        return replayFailure;
     }
 
     void replayBehindDamage(ByteBuffer record) {

@@ -81,7 +81,7 @@ public final class Survivor {
         NodeId id = new NodeId(identity.node());
         SalvagedLog<N, E> records = new SalvagedLog<>(adapter, id);
         isDamaged = !folder.replay(records::replay, records::replayBehindDamage, report);
-        records.nonsense().ifPresent(why -> {
+        records.replayFailure().ifPresent(why -> {
             if (!isDamaged) {
                 throw why;
             }

@@ -344,8 +344,7 @@ public final class Membership implements Service, Transport.Handler {
     }
 
     // Called between the turns. These steps do nothing while a roster is being saved, and must be repeated. If they
-    // waited
-    // for the disk, they might be taken in a later term, and overrule what the operator has ordered since.
+    // waited for the disk, they might be taken in a later term, and overrule what the operator has ordered since.
 
     /**
      * Accepts the data folder of a new server that was refused before. Its id is either unknown, or that of a member

@@ -28,7 +28,7 @@ public final class ClientRequests<S, E> {
     private final Announcements announcements;
 
     /** The term in which the replica has accepted the waiting requests; -1 if it does not lead. */
-    private long reign = -1;
+    private long leaderTerm = -1;
 
     /** Whether the core has ignored a command in this turn, as a leader does while it hands over. */
     private boolean ignored;
@@ -114,7 +114,7 @@ public final class ClientRequests<S, E> {
                 && !ignored
                 && (!isOverworked || commands.hurries())
                 && leads()
-                && driver.status().term() == reign
+                && driver.status().term() == leaderTerm
                 && adapter.log().hasRoom(driver.state(), commands.next())
                 && compaction.admits();
     }
@@ -167,7 +167,7 @@ public final class ClientRequests<S, E> {
      */
     void answer(boolean current) {
         boolean leads = leads();
-        if (!leads || driver.status().term() != reign) {
+        if (!leads || driver.status().term() != leaderTerm) {
             commands.forgetLogged();
             commands.forgetUrgent();
             readers.giveUp(leader());
@@ -175,7 +175,7 @@ public final class ClientRequests<S, E> {
         if (!leads && leader().isPresent()) {
             commands.forgetWaiting();
         }
-        reign = leads ? driver.status().term() : -1;
+        leaderTerm = leads ? driver.status().term() : -1;
         if (current) {
             readers.answer(driver.released(), new Reply.Current(machine.state()));
         }

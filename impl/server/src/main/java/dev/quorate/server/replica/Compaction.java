@@ -69,7 +69,7 @@ public final class Compaction {
     private int retries;
 
     /** The least weight of entries between two snapshots. It is random, so that replicas compact at different times. */
-    private int timeout;
+    private int interval;
 
     private long replaceAt = Long.MIN_VALUE;
 
@@ -116,11 +116,11 @@ public final class Compaction {
         this.options = options;
         this.random = random;
         this.writing = writing;
-        chooseTimeout();
+        chooseInterval();
     }
 
-    private void chooseTimeout() {
-        timeout = random.nextInt(options.compactEvery() / 2, options.compactEvery()) + 1;
+    private void chooseInterval() {
+        interval = random.nextInt(options.compactEvery() / 2, options.compactEvery()) + 1;
     }
 
     /** Notices that a snapshot is on disk, or could not be written. */
@@ -369,7 +369,7 @@ public final class Compaction {
         AppliedState.Mark<?> mark = machine.mark();
         SnapshotReference reference = mark.reference();
         last = Optional.of(reference);
-        chooseTimeout();
+        chooseInterval();
         streamedBefore = snapshots.streamed();
         spent = 0;
         appliedMillis = 0;
@@ -381,7 +381,7 @@ public final class Compaction {
     }
 
     private long limit() {
-        return Math.max(timeout, machine.stateWeight() / STATE_TO_LOG);
+        return Math.max(interval, machine.stateWeight() / STATE_TO_LOG);
     }
 
     /** Whether the log has grown so much while a snapshot is written that new commands depend on its progress. */
