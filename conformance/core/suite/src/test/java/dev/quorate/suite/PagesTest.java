@@ -70,7 +70,7 @@ class PagesTest {
 
     @Test
     void theCommentsOfTheCoresNameTracesThatExist() throws IOException {
-        Pattern mention = Pattern.compile("quorate show ([\\w-]+/[\\w-]+)");
+        Pattern mention = Pattern.compile("quorate show ([\\w/-]+)");
         List<String> traces = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Repository.ROOT.resolve("impl/consensus/src/main"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -79,6 +79,7 @@ class PagesTest {
         }
         assertFalse(traces.isEmpty());
         traces.removeIf(trace -> Files.exists(Repository.ROOT.resolve("traces/" + trace + ".itf.json")));
+        traces.removeIf(name -> Files.exists(Repository.ROOT.resolve("traces/scenarios/" + name + ".txt")));
         assertEquals(List.of(), traces);
     }
 

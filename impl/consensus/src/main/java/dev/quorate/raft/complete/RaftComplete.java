@@ -38,6 +38,7 @@ import java.util.stream.LongStream;
  *
  * <p>Read it beside {@code specs/raft/RaftComplete.tla} and the modules that it extends: actions and helpers have the
  * same names as in the spec, in the same order. In each method, {@code n} is the node and {@code s} is its state.
+ * The textbook version, {@link dev.quorate.raft.Raft}, explains the rules that both share.
  *
  * <p>Source: D. Ongaro, "Consensus: Bridging Theory and Practice" (thesis, Stanford 2014). § refers to sections of the
  * Raft paper, which is chapter 3 of the thesis. The specs explain the differences.
@@ -139,6 +140,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * A node learns of a term from an answer. A follower that is in contact with a leader ignores it: it asked in an
      * earlier role, and its leader's lease may now rely on it.
+     *
+     * <p>Suppose that n2 follows n1, and a late refusal tells it of n3's higher term. If n2 adopted that term, it would
+     * forget n1, and help to elect n3 during n1's lease. See {@code quorate show raft-late-refusal}.
      */
     private static Node informed(Node s, long term) {
         return s.role() == FOLLOWER && s.leader().isPresent() ? s : adopt(s, term);
@@ -167,6 +171,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * A leader commits its log up to the last entry of its own term that a quorum has. It steps down once it has
      * committed a configuration in which it is not a voter (thesis, section 4.2.2).
+     *
+     * <p>Suppose that n1 removes itself, and keeps leading. Its heartbeats keep the remaining voters from electing one
+     * of themselves. See {@code quorate show raft-complete/never-leave}.
      */
     private static Node advanceCommitIndex(NodeId n, Node s) {
         Configuration configuration = configuration(s);
@@ -190,7 +197,12 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return lastLogTerm > own || (lastLogTerm == own && lastLogIndex >= log.lastIndex());
     }
 
-    /** Whether a node ignores a vote request because it has a leader, unless the leader itself wants the election. */
+    /**
+     * Whether a node ignores a vote request because it has a leader, unless the leader itself wants the election.
+     *
+     * <p>Suppose that n1 has just been elected, and n2 asks for votes in the next term. Without this rule, n1 steps
+     * down, even if n2's log is too short to win. See {@code quorate show raft-complete/regards}.
+     */
     private static boolean disregards(Node s, RequestVote m) {
         return s.leader().isPresent() && m.term() > s.currentTerm() && !m.transfer();
     }
@@ -209,6 +221,10 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      * first configuration, in which n1 is a quorum. Under its old name, it would elect itself and commit other entries.
      * So a new disk is a new node, which no earlier configuration names. The trace {@code raft-complete/emptied} shows
      * the harm, and the scenario {@code raft-emptied-disk} the remedy.
+     *
+     * <p>The last configuration is not enough. Suppose that n1 makes itself a learner, and restarts before n2 has this
+     * entry. n2 needs n1's vote, but has the shorter log. So n1 must stand. See
+     * {@code quorate show raft-complete/only-voters-stand}.
      */
     private static boolean mayStand(NodeId n, Node s) {
         return LongStream.rangeClosed(s.commitIndex(), s.log().lastIndex())
@@ -276,6 +292,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * Node n has not heard from a leader. It asks for pre-votes before it starts an election (thesis, section 9.6). A
      * node that may not start one forgets its leader, so that it can vote for others.
+     *
+     * <p>Suppose that n2 is cut off, and raises its term at each timeout. When it returns, its term deposes a leader
+     * that works. See {@code quorate show raft-complete/stands-at-once}.
      */
     private static Step<Node, Message> timeout(NodeId n, Node s) {
         if (s.role() == LEADER) {
@@ -286,7 +305,12 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return ask(n, follower(s).withRole(PRE_CANDIDATE).withVotesGranted(Set.of(n)));
     }
 
-    /** Leader n steps down if it has not heard from a quorum since the last check (thesis, section 6.2). */
+    /**
+     * Leader n steps down if it has not heard from a quorum since the last check (thesis, section 6.2).
+     *
+     * <p>Suppose that leader n1 can send but not receive, and stays. It commits nothing, and its heartbeats keep n2 and
+     * n3 from electing another leader. See {@code quorate show raft-complete/deaf-leader}.
+     */
     private static Step<Node, Message> checkQuorum(NodeId n, Node s) {
         if (s.role() != LEADER) {
             return Step.to(s);
@@ -299,6 +323,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /**
      * Leader n prepares to hand over to voter p. It accepts no commands, so that p can catch up (thesis, section 3.10).
+     *
+     * <p>Suppose that n1 hands over to n2, and keeps its lease. n2 is elected and commits before that lease ends, so
+     * n1's reads are stale. See {@code quorate show raft-complete/lease-through-transfer}.
      */
     private static Step<Node, Message> transferLeadership(NodeId n, Node s, NodeId p) {
         if (s.role() != LEADER
@@ -334,6 +361,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /**
      * A node votes as in the paper (§5.2, §5.4.1), but ignores requests while it has a leader (thesis, section 4.2.3).
+     *
+     * <p>It votes even if it believes that it is no voter. Suppose that n1 makes n3 a voter, and fails when only n2 has
+     * this entry. Then n2 needs n3's vote. See {@code quorate show raft-complete/learner-refuses}.
      */
     private static Step<Node, Message> handleRequestVote(NodeId n, Node old, RequestVote m) {
         if (disregards(old, m)) {
@@ -355,7 +385,12 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return Step.to(counts ? tally(n, s.withVotesGranted(plus(s.votesGranted(), m.from()))) : s);
     }
 
-    /** The leader of this term asks n to take over. n starts an election at once, without pre-votes. */
+    /**
+     * The leader of this term asks n to take over. n starts an election at once, without pre-votes.
+     *
+     * <p>Suppose that the request reaches n3 a term late, and n3 obeys. The others would vote although they have a
+     * leader, which may hold a lease. See {@code quorate show raft-complete/old-transfer}.
+     */
     private static Step<Node, Message> handleTimeoutNow(NodeId n, Node old, TimeoutNow m) {
         Node s = adopt(old, m.term());
         boolean stands =
@@ -366,12 +401,22 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     // ---------------------------------------------------------------------------------------------------------------
     // RaftReads.tla
 
-    /** Whether a leader may start a read: it has committed an entry itself, so it knows what earlier leaders did. */
+    /**
+     * Whether a leader may start a read: it has committed an entry itself, so it knows what earlier leaders did.
+     *
+     * <p>Suppose that n1 commits an entry, and n2 is elected before it hears of that. n2 has the entry, but has not
+     * applied it, so a read would miss it. See {@code quorate show raft-complete/read-early}.
+     */
     private static boolean mayRead(Node s) {
         return hasCommittedInTerm(s);
     }
 
-    /** Confirms the rounds of reads that a quorum has answered. */
+    /**
+     * Confirms the rounds of reads that a quorum has answered.
+     *
+     * <p>Suppose that n2 and n3 have elected n2 and committed an entry, and n1 still believes that it leads. If it
+     * asked nobody, its read would miss the entry. See {@code quorate show raft-complete/nobody-is-asked}.
+     */
     private static Node confirm(NodeId n, Node s) {
         Leading leading = s.leading();
         long answered = quorumHas(n, configuration(s), leading.acked(), leading.round());
@@ -400,7 +445,12 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return index <= log.snapshot().lastIndex();
     }
 
-    /** Whether a node already knows that everything in a snapshot is committed. The message may be an old one. */
+    /**
+     * Whether a node already knows that everything in a snapshot is committed. The message may be an old one.
+     *
+     * <p>Suppose that n1 sends two snapshots, and the older one arrives last. If n2 installed it, n2's commit index
+     * would go back. See {@code quorate show raft-complete/late-snapshot}.
+     */
     private static boolean isLate(Node s, Snapshot snapshot) {
         return snapshot.lastIndex() <= s.commitIndex();
     }
@@ -408,6 +458,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * A node refuses a message, and tells its sender the last entry that the two may share. The sender skips its own
      * entries of later terms, so each further refusal names an earlier term.
+     *
+     * <p>Suppose that the leader went back by one entry for each refusal. A follower with 1,000 conflicting entries
+     * would need 1,000 round trips. See {@code quorate show raft-complete/slow-backtracking}.
      */
     private static AppendEntriesReply refusal(Node s, Message m, long index, long round) {
         return new AppendEntriesReply(
@@ -417,6 +470,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * The answer to a message of an earlier term. It has the node's own term, and the sender may lead again in that
      * term. So it repeats nothing from the message, and only says where the node's log ends.
+     *
+     * <p>Suppose that n2 refuses n1's heartbeat of term 1, and repeats its round. If n1 now leads term 2, it counts the
+     * answer for a read that has not even begun. See {@code quorate show raft-old-round}.
      */
     private static AppendEntriesReply outdated(Node s, Message m) {
         return refusal(s, m, s.log().lastIndex(), 0);
@@ -425,6 +481,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * Whether a leader may send entries to p. A learner waits for the leader's first commit. Otherwise it might have a
      * better log than all surviving voters, and refuse one that needs it because of an uncommitted promotion.
+     *
+     * <p>Suppose that only n1 has the entry that makes n4 a voter. n2 is elected, sends its no-op only to n4, and
+     * fails. Now n4 refuses n1, and n1 refuses n3. See {@code quorate show raft-complete/learner-ahead}.
      */
     static boolean mayGetEntries(Node s, NodeId p) {
         return hasCommittedInTerm(s) || configuration(s).voters().contains(p);
@@ -433,6 +492,10 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * The state of follower n, which hears of a commit. A demoted node may have led a term, and have the best log. So it
      * ignores the commit, and keeps its right to stand, until an entry of its last term is committed or replaced.
+     *
+     * <p>Suppose that n4 has led term 2. n2 leads term 3, tells n4 that its demotion is committed, and fails. If n4
+     * stood no more, nobody might win: n1 may need its vote, and has an older log. See
+     * {@code quorate show raft-complete/learner-gives-up}.
      */
     private static Node afterCommit(NodeId n, Node unaware, Node aware) {
         Log log = aware.log();
@@ -568,7 +631,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
             return new Step<>(matched, isTransferee ? urge(n, matched) : Set.of());
         }
         // Usually, the follower lacks entries that it has not acknowledged. But it may also have lost the end of its
-        // log.
+        // log, and would then refuse every message. See `quorate show raft-complete/never-further-back`.
         long next = Math.min(leading.nextIndex().get(p), s.log().agreesAtMost(m.matchIndex(), m.matchTerm()) + 1);
         Leading known = heard.leading()
                 .withNextIndex(except(leading.nextIndex(), p, next))
@@ -582,6 +645,10 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * Whether a leader has committed an entry of its own term. A change that an earlier leader started is then either
      * committed or will never be.
+     *
+     * <p>Suppose that n1 to n4 vote, and n1 starts to add n5. n2 is elected without that entry, and at once removes n1.
+     * Then n1, n4 and n5 are one quorum, n2 and n3 are another, and both can commit. See
+     * {@code quorate show raft-complete/two-majorities}.
      */
     private static boolean isEstablished(Node s) {
         return hasCommittedInTerm(s);
@@ -598,6 +665,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /**
      * Whether p may become a voter. As long as it lacks much of the log, the leader might need its vote for a quorum, and
      * commit nothing (thesis, section 4.2.1).
+     *
+     * <p>Suppose that n1 is the only voter, and promotes n2, which has no entry yet. Every commit now waits until n2
+     * has the whole log. See {@code quorate show raft-complete/empty-voter}.
      */
     private boolean hasCaughtUp(Node s, NodeId p) {
         long matched = s.leading().matchIndex().getOrDefault(p, 0L);
@@ -636,7 +706,12 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return Step.to(durable(s));
     }
 
-    /** Whether all entries after {@code index} may be on their way to the disk (thesis, section 10.2.1). */
+    /**
+     * Whether all entries after {@code index} may be on their way to the disk (thesis, section 10.2.1).
+     *
+     * <p>Committed entries must be on the disk. Suppose that n1 commits an entry that n2 has on disk and n1 only in
+     * memory. If n1 crashes, no majority has it. See {@code quorate show raft-complete/commits-unsynced}.
+     */
     private static boolean mayBeUnsynced(Node s, long index) {
         return s.role() == LEADER
                 && index >= s.commitIndex()

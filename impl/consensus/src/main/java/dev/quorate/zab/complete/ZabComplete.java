@@ -55,6 +55,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Read it beside {@code specs/zab/ZabComplete.tla}: actions and helpers have the same names as in the spec, in the same
  * order. In each method, {@code n} is the server and {@code s} is its state.
+ * The textbook version, {@link dev.quorate.zab.Zab}, explains the rules that both share.
  *
  * <p>Source: F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN
  * 2011). Comments refer to the steps in its section IV. The spec's header lists the differences from the paper.
@@ -132,6 +133,12 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     // ---------------------------------------------------------------------------------------------------------------
     // Helpers.
 
+    /**
+     * Whether these servers include more than half of the voters.
+     *
+     * <p>Suppose that observer o1 counted. Then n1 could begin epoch 1 with n2, and n3 the same epoch with o1. See
+     * {@code quorate show zab-complete/observers-count}.
+     */
     private boolean isQuorum(Set<NodeId> members) {
         return Quorum.isMajority(intersection(members, voters), voters);
     }
@@ -139,6 +146,9 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     /**
      * Whether a history is later than another: by its server's current epoch, then by its last zxid (Phase 1, step
      * l.1.2).
+     *
+     * <p>Suppose that only n1 has a transaction of epoch 1, and n2 and n3 begin epoch 2 without it. By zxid alone, n1's
+     * history is the latest, and the lost transaction would come back. See {@code quorate show zab-complete/by-zxid}.
      */
     private static boolean isLater(long epoch, Zxid zxid, long otherEpoch, Zxid otherZxid) {
         return epoch > otherEpoch || (epoch == otherEpoch && otherZxid.precedes(zxid));
@@ -198,6 +208,10 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     /**
      * The servers that have accepted leader n's epoch. A server with a replaced disk does not count, because it has
      * forgotten what it accepted before.
+     *
+     * <p>Suppose that n1 and n2 have delivered a transaction, and n2 loses its disk and is elected. If it counted
+     * itself, n3 would complete its quorum, and the transaction would be lost. See
+     * {@code quorate show zab-complete/replaced-leads}.
      */
     private static Set<NodeId> accepting(NodeId n, Node s) {
         return s.replaced() ? at(s, ACCEPTED) : plus(at(s, ACCEPTED), n);
@@ -213,7 +227,12 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
                 : s;
     }
 
-    /** A leader delivers its initial history and starts to broadcast, once a quorum has it on disk (step l.2.2). */
+    /**
+     * A leader delivers its initial history and starts to broadcast, once a quorum has it on disk (step l.2.2).
+     *
+     * <p>Suppose that n1 has delivered a transaction, and n2 restarts with it and leads. Unless n2 delivers it first, a
+     * read at n2 misses it. See {@code quorate show zab-complete/read-undelivered}.
+     */
     private Node establish(NodeId n, Node s) {
         return s.phase() == SYNCHRONIZATION && isQuorum(plus(at(s, ACTIVE), n))
                 ? s.withPhase(BROADCAST).withLastCommitted(s.history().length())
@@ -238,12 +257,21 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     /**
      * Whether a follower counts towards the quorum that accepts an epoch. It does once for each epoch, unless its disk
      * was replaced: then it has forgotten what it accepted before.
+     *
+     * <p>Suppose that n1 and n3 both choose epoch 1, and n2 counts for both. Each then has a quorum, and both lead that
+     * epoch. See {@code quorate show zab-complete/accept-again}.
      */
     private static boolean accepts(Node s, long epoch) {
         return epoch > s.acceptedEpoch() && !s.replaced();
     }
 
-    /** The history that a leader passes on to its followers. */
+    /**
+     * The history that a leader passes on to its followers.
+     *
+     * <p>It includes the undelivered transactions. Suppose that n2 restarts, leads, and passes on only those that it
+     * has delivered since. n1 would drop a transaction that it has delivered. See
+     * {@code quorate show zab-complete/mistaken-trunc}.
+     */
     private static History known(Node s) {
         return s.history();
     }
@@ -263,6 +291,9 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
      * The next message on the way to make p's history equal to the leader's (step l.2.1). {@code zxid} is the last one
      * in p's history. If p is missing compacted transactions, it gets the snapshot. If p has transactions that the
      * leader does not have, it must drop them. Then it gets what it is missing, in batches.
+     *
+     * <p>Suppose that n1 has compacted transaction 1, and sends n3 only the later ones. n3 would deliver transaction 2
+     * without transaction 1. See {@code quorate show zab-complete/diff-across-gap}.
      */
     private Message missing(NodeId n, Node s, NodeId p, Zxid zxid) {
         History history = known(s);
@@ -323,26 +354,46 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
                 && !m.zxid().precedes(s.learners().get(m.from()).zxid());
     }
 
-    /** The followers that get the initial history once their leader has one: also those that it did not count. */
+    /**
+     * The followers that get the initial history once their leader has one: also those that it did not count.
+     *
+     * <p>Suppose that n2 has already accepted the epoch that n1 chooses, so it does not count. If n1 left it out for
+     * this reason, n2 would never follow. See {@code quorate show zab-complete/forgotten}.
+     */
     private static Set<NodeId> waiting(Node s) {
         Set<NodeId> waiting = at(s, ANSWERED);
         waiting.addAll(at(s, ACCEPTED));
         return waiting;
     }
 
-    /** The followers that get new proposals: all that have been sent the earlier transactions. */
+    /**
+     * The followers that get new proposals: all that have been sent the earlier transactions.
+     *
+     * <p>Suppose that n1 proposes while its NewLeader is on the way to n2, and leaves n2 out. n2 would miss this
+     * transaction, and deliver the next one. See {@code quorate show zab-complete/leave-out}.
+     */
     private static Set<NodeId> proposees(Node s) {
         Set<NodeId> proposees = at(s, SYNCHRONIZED);
         proposees.addAll(at(s, ACTIVE));
         return proposees;
     }
 
-    /** The number of transactions that a follower may deliver, if its leader has delivered those up to {@code zxid}. */
+    /**
+     * The number of transactions that a follower may deliver, if its leader has delivered those up to {@code zxid}.
+     *
+     * <p>Suppose that observer o1 joins, and delivers all that it has, including n1's latest proposal. No quorum has
+     * that one, so the next leader may drop it. See {@code quorate show zab-complete/deliver-uncommitted}.
+     */
     private static long deliverable(Node s, Zxid zxid) {
         return s.history().countUpTo(zxid);
     }
 
-    /** A follower takes over the initial history of an epoch. On disk, the history must come before the epoch. */
+    /**
+     * A follower takes over the initial history of an epoch. On disk, the history must come before the epoch.
+     *
+     * <p>Suppose that n1 writes epoch 2 first, and stops. Its old history now looks like the latest, with a transaction
+     * that epoch 2 has dropped. See {@code quorate show zab-complete/epoch-first}.
+     */
     private static Node adopt(Node s, long epoch) {
         return holding(s, s.initialHistory())
                 .withInitialHistory(History.EMPTY)
@@ -353,6 +404,9 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     /**
      * Whether a server may compact its first {@code index} transactions. It must have delivered them. It must not be
      * receiving an initial history, because that starts with its own uncompacted one.
+     *
+     * <p>Suppose that n1 compacts a transaction that only it has. The next leader tells n1 to drop it, and a snapshot
+     * cannot be cut. See {@code quorate show zab-complete/cut-snapshot}.
      */
     private static boolean mayCompact(Node s, long index) {
         return s.initialHistory().length() == 0
@@ -360,13 +414,23 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
                 && index <= s.lastCommitted();
     }
 
-    /** A leader confirms the rounds of reads that a quorum has answered. */
+    /**
+     * A leader confirms the rounds of reads that a quorum has answered.
+     *
+     * <p>Suppose that n2 and n3 have delivered a transaction in a later epoch, and n1 still believes that it leads. If
+     * it asked nobody, its read would miss the transaction. See {@code quorate show zab-complete/read-without-round}.
+     */
     private Node confirm(NodeId n, Node s) {
         long answered = quorumHas(n, s.round(), s.acked());
         return s.withConfirmed(Math.max(s.confirmed(), answered));
     }
 
-    /** A server with an empty disk, in place of one that had accepted no later epoch than this. */
+    /**
+     * A server with an empty disk, in place of one that had accepted no later epoch than this.
+     *
+     * <p>Suppose that n2 leaves n1 for epoch 2, loses its disk, and begins in epoch 0. It could follow n1 again, and n1
+     * would deliver a transaction that epoch 2 lacks. See {@code quorate show zab-complete/replaced-without-epoch}.
+     */
     private static Node blank(long epoch) {
         return Node.onDisk(epoch, 0, History.EMPTY, true);
     }
@@ -425,7 +489,13 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
         return Step.to(durable(s));
     }
 
-    /** Whether all transactions after {@code index} may be on their way to the disk. */
+    /**
+     * Whether all transactions after {@code index} may be on their way to the disk.
+     *
+     * <p>Delivered transactions must be on the disk. Suppose that n1 delivers one that n2 has on disk and n1 only in
+     * memory. If n1 crashes, n1 and n3 can begin an epoch without it. See
+     * {@code quorate show zab-complete/commits-unsynced}.
+     */
     private static boolean mayBeUnsynced(NodeId n, Node s, long index) {
         return leads(n, s) && s.phase() == BROADCAST && index >= s.lastCommitted();
     }
@@ -468,6 +538,9 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     /**
      * A follower accepts its leader's epoch and tells how late its history is. If it has accepted a later epoch, it
      * returns to the election (step f.1.2).
+     *
+     * <p>Suppose that n2 begins epoch 2 with n3, and then accepts n1's epoch 1. n1 could deliver a transaction that
+     * epoch 2 lacks. See {@code quorate show zab-complete/accept-earlier}.
      */
     private static Step<Node, Message> handleNewEpoch(NodeId n, Node s, NewEpoch m) {
         if (s.phase() != DISCOVERY) {
@@ -497,6 +570,9 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
      * Leader n learns that a follower has accepted its epoch, and how late the follower's history is. Once a quorum
      * without a later history has accepted, n brings all followers to its own history. Later ones get it at once (steps
      * l.1.2 and l.2.1).
+     *
+     * <p>Suppose that n1 and n2 have delivered a transaction that n3 lacks, and n3 is elected. If n3 counted n1, it
+     * would make n1 drop the transaction. See {@code quorate show zab-complete/own-history}.
      */
     private Step<Node, Message> handleAckEpoch(NodeId n, Node s, AckEpoch m) {
         if (s.phase() != DISCOVERY) {
@@ -543,7 +619,12 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
         return endsBurst(s, m) ? synchronize(n, s, Map.of(m.from(), m.zxid())) : Step.to(s);
     }
 
-    /** A follower has received the whole initial history, writes it to disk and acknowledges it (step f.2.1). */
+    /**
+     * A follower has received the whole initial history, writes it to disk and acknowledges it (step f.2.1).
+     *
+     * <p>Suppose that n2 acknowledges a transaction that it has only in memory, and n1 delivers it. If n2 then loses
+     * it, n2 and n3 can begin an epoch without it. See {@code quorate show zab-complete/ack-early}.
+     */
     private static Step<Node, Message> handleNewLeader(NodeId n, Node s, NewLeader m) {
         Node t = adopt(s, m.epoch());
         return Step.sending(t, new AckLeader(n, m.from(), t.history().lastZxid()));

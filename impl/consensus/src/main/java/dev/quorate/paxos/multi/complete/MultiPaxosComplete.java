@@ -40,6 +40,7 @@ import java.util.stream.Collectors;
  *
  * <p>Read it beside {@code specs/paxos/MultiPaxosComplete.tla}: actions and helpers have the same names as in the spec, in the
  * same order. In each method, {@code n} is the node and {@code s} is its state.
+ * The textbook version, {@link dev.quorate.paxos.multi.MultiPaxos}, explains the rules that both share.
  *
  * <p>Sources: L. Lamport, "Paxos Made Simple" (2001; cited as PMS) and "The Part-Time Parliament" (1998; PTP); T.
  * Chandra, R. Griesemer, J. Redstone, "Paxos Made Live" (2007; PML); R. van Renesse, D. Altinbuken, "Paxos Made
@@ -193,17 +194,32 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         return ballot > s.ballot() ? follower(s).withBallot(ballot) : s;
     }
 
-    /** Whether s has promised a higher ballot than this one. */
+    /**
+     * Whether s has promised a higher ballot than this one.
+     *
+     * <p>Suppose that n3 promises n2's ballot, and then accepts n1's proposal of a lower one. That command is chosen,
+     * but n2 has not heard of it, and proposes another. See {@code quorate show multi-paxos-complete/accept-late}.
+     */
     private static boolean outdated(Node s, long ballot) {
         return ballot < s.ballot();
     }
 
-    /** Whether a snapshot covers slots that s does not yet know to be chosen. */
+    /**
+     * Whether a snapshot covers slots that s does not yet know to be chosen.
+     *
+     * <p>Suppose that n1 has compacted slots 1 and 2, and a late snapshot of slot 1 arrives. If n1 installed it, n1
+     * would lose slot 2. See {@code quorate show multi-paxos-complete/late-snapshot}.
+     */
     private static boolean isNews(Node s, Snapshot snapshot) {
         return snapshot.lastIndex() > s.commitIndex();
     }
 
-    /** s after it has installed a snapshot. Later slots stay, because others may rely on what s has accepted there. */
+    /**
+     * s after it has installed a snapshot. Later slots stay, because others may rely on what s has accepted there.
+     *
+     * <p>Suppose that n1 has accepted slots 1 and 2, and a snapshot of slot 1 replaces both. A command may be chosen in
+     * slot 2, and n1's next promise would not report it. See {@code quorate show multi-paxos-complete/whole-log}.
+     */
     private static Node installed(Node s, Snapshot snapshot) {
         return follower(s).withSnapshot(snapshot, logAfter(s, snapshot.lastIndex()));
     }
@@ -239,7 +255,12 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         return follower(s).withCommitIndex(Math.max(s.snapshot().lastIndex(), leastCommitIndex(s)));
     }
 
-    /** Whether s still has its proposals from this slot on, so that it can report them. */
+    /**
+     * Whether s still has its proposals from this slot on, so that it can report them.
+     *
+     * <p>Suppose that n1 has compacted slot 1, and its promise to n2 reports that slot as empty. n2 would propose a
+     * no-op where a command is chosen. See {@code quorate show multi-paxos-complete/compacted-as-empty}.
+     */
     private static boolean canTell(Node s, long firstOpenSlot) {
         return firstOpenSlot > s.snapshot().lastIndex();
     }
@@ -259,7 +280,12 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         return s.role() == PRE_CANDIDATE ? follower(s) : s;
     }
 
-    /** The proposals that a promise reports: all from the candidate's first open slot on. */
+    /**
+     * The proposals that a promise reports: all from the candidate's first open slot on.
+     *
+     * <p>Suppose that n1 and n3 have chosen a command in slot 2, and n3's promise covers only slot 1. The new leader n2
+     * would propose another command in slot 2. See {@code quorate show multi-paxos-complete/uncovered-slot}.
+     */
     private static List<Proposal> told(Node s, long firstOpenSlot) {
         return logAfter(s, firstOpenSlot - 1);
     }
@@ -267,12 +293,21 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     /**
      * Whether a promise reports the slots that candidate s has asked for. If its disk was replaced, it may have used
      * this ballot before, and asked for others.
+     *
+     * <p>Suppose that n1 asks for the slots from 2 on, and counts a promise that begins at slot 1. It would propose the
+     * command of slot 1 in slot 2, where another one may be chosen. See
+     * {@code quorate show multi-paxos-complete/any-promise}.
      */
     private static boolean answers(Node s, Promise m) {
         return m.firstOpenSlot() == s.commitIndex() + 1;
     }
 
-    /** The proposal with the higher ballot. A new leader must respect it, because it may be chosen (P2c). */
+    /**
+     * The proposal with the higher ballot. A new leader must respect it, because it may be chosen (P2c).
+     *
+     * <p>Suppose that only n1 has accepted a in ballot 1, and n2 and n3 have chosen b in ballot 2. The next leader may
+     * hear of both, and must propose b. See {@code quorate show multi-paxos-complete/old-proposal}.
+     */
     private static Proposal higher(Proposal p, Proposal q) {
         return q.ballot() > p.ballot() ? q : p;
     }
@@ -307,7 +342,12 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
                 .withAcks(PersistentList.from(s.acks()).after(chosen));
     }
 
-    /** The last slot in which an earlier leader may have had a command chosen, if s has just become leader. */
+    /**
+     * The last slot in which an earlier leader may have had a command chosen, if s has just become leader.
+     *
+     * <p>Suppose that n1 commits a command, and n2 is elected before it hears of that. Until n2 has committed that slot
+     * again, a read would miss the command. See {@code quorate show multi-paxos-complete/early-read}.
+     */
     private static long takenOver(Node s) {
         return s.lastSlot();
     }
@@ -332,6 +372,9 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     /**
      * A follower's commit index after a heartbeat of this ballot. The leader proposes one command per slot, so a
      * proposal that the follower has accepted in this ballot is the one that the leader knows to be chosen.
+     *
+     * <p>Suppose that n1 has accepted a in ballot 1, and n2 and n3 choose b in ballot 2. When n1 hears that the slot is
+     * chosen, it must not apply a. See {@code quorate show multi-paxos-complete/any-proposal}.
      */
     private static long learned(Node s, long ballot, long commitIndex) {
         long k = s.commitIndex();
@@ -362,6 +405,9 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     /**
      * Confirms the rounds of reads that a quorum has answered, if the leader has committed all that earlier leaders may
      * have.
+     *
+     * <p>Suppose that n2 and n3 have chosen a command in a higher ballot, and n1 still believes that it leads. If it
+     * asked nobody, its read would miss the command. See {@code quorate show multi-paxos-complete/unasked-read}.
      */
     private Node confirm(NodeId n, Node s) {
         Reading reading = s.reading();
@@ -481,7 +527,13 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
                         s.reading().round()));
     }
 
-    /** The node has applied the slots up to {@code index} and replaces them by a snapshot (PML, §5.5). */
+    /**
+     * The node has applied the slots up to {@code index} and replaces them by a snapshot (PML, §5.5).
+     *
+     * <p>These slots must be chosen. Suppose that n1 compacts a command that only it has accepted. The next leader may
+     * choose another one, and n1 could never replace its own. See
+     * {@code quorate show multi-paxos-complete/compact-unchosen}.
+     */
     private Step<Node, Message> compact(Node s, long index) {
         if (index <= s.snapshot().lastIndex() || index > s.commitIndex()) {
             return Step.to(s);
@@ -494,7 +546,12 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         return Step.to(durable(s));
     }
 
-    /** Whether all proposals after {@code index} may be on their way to the disk. */
+    /**
+     * Whether all proposals after {@code index} may be on their way to the disk.
+     *
+     * <p>Chosen slots must be on the disk. Suppose that n1 commits a command that n3 has on disk and n1 only in memory.
+     * If n1 crashes, n1 and n2 can choose another one. See {@code quorate show multi-paxos-complete/commits-unsynced}.
+     */
     private static boolean mayBeUnsynced(Node s, long index) {
         return s.role() == LEADER && index >= Math.max(s.commitIndex(), s.floor());
     }
@@ -512,6 +569,10 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
      * The node has lost its disk, and starts again with an empty one. Until it has learned all that may have been
      * chosen before, it accepts proposals, but it makes no promises and does not become a candidate. The spec says why
      * this is safe.
+     *
+     * <p>Suppose that n1 and n3 have chosen a command, and n3 loses its disk. If n3 promised at once, n2 could lead
+     * without hearing of the command, and choose another. See
+     * {@code quorate show multi-paxos-complete/replaced-votes-early}.
      *
      * @param ballot a higher ballot than any other node had seen when the disk was lost
      */
@@ -568,7 +629,12 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
                 new Accepted(n, m.from(), m.ballot(), m.slot()));
     }
 
-    /** A leader counts the nodes that have accepted its proposal. */
+    /**
+     * A leader counts the nodes that have accepted its proposal.
+     *
+     * <p>Suppose that n1 restarts, leads again, and counts n2's late answer from its earlier ballot. It would commit a
+     * slot that no quorum has accepted in its new ballot. See {@code quorate show multi-paxos-complete/old-acceptance}.
+     */
     private Step<Node, Message> handleAccepted(NodeId n, Node s, Accepted m) {
         boolean counts = m.ballot() == s.ballot() && s.role() == LEADER && m.slot() > s.commitIndex();
         if (!counts) {
