@@ -11,9 +11,6 @@ package dev.quorate.summary;
  * @param digest a 64-bit hash of the contents. It detects accidents, not somebody who looks for collisions
  */
 public record StateSummary(long bytes, long digest) {
-    /** Memory of an entry in a map besides its characters: a tree node, two strings and their arrays. */
-    public static final int OVERHEAD = 128;
-
     public static final StateSummary NOTHING = new StateSummary(0, 0);
 
     /** Adds a part. */
