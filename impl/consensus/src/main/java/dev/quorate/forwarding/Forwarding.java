@@ -452,7 +452,10 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         return mayLead(n, s.leader()) ? Step.sending(s, new Propose(m.commands())) : Step.to(s);
     }
 
-    /** The leader holds the question until it can hear it. Its signs of life count at once: only one may be too late. */
+    /**
+     * The leader holds the question until it can hear it. Its signs of life count at once, so that one session that is
+     * ending cannot make the others expire.
+     */
     private static Step<Node, Message> handleQuestion(NodeId n, Node s, Question m) {
         if (!mayLead(n, s.leader())) {
             return Step.to(s);

@@ -50,7 +50,7 @@ public record Node(
         static final Duties NONE = new Duties(Set.of(), Set.of(), Set.of(), Map.of());
     }
 
-    /** A question, with the signs of life and the wishes that were new in it. */
+    /** A question, with the {@code signs} and {@code wanted} sessions that were new in it. */
     public record Asked(long number, long at, Set<Long> signs, Set<Long> wanted) {}
 
     /** The reads of the questions up to this number wait until the node has applied this index. */

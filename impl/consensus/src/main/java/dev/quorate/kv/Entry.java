@@ -79,7 +79,10 @@ public sealed interface Entry {
         return List.of(number, operation instanceof Get ? "get" : "delete", operation.key());
     }
 
-    /** Reads a command. The result is empty if it is not an entry of this store, for example a protocol's no-op. */
+    /**
+     * Reads a command. The result is empty if its first word starts no entry, for example in a protocol's no-op. A
+     * malformed entry causes an exception.
+     */
     static Optional<Entry> read(Command command) {
         Iterator<String> words = List.of(command.name().split(" ", -1)).iterator();
         String first = words.next();

@@ -39,7 +39,7 @@ public final class Ballots {
     public long next(NodeId proposer, long ballot) {
         int rank = proposers.indexOf(proposer);
         if (rank < 0) {
-            throw new IllegalArgumentException(proposer + " is no proposer");
+            throw new IllegalArgumentException(proposer + " is not a proposer");
         }
         return ballot + 1 + Math.floorMod(rank - ballot, proposers.size());
     }

@@ -81,8 +81,8 @@ public sealed interface Request {
     record Revoke(long lease) implements Request {}
 
     /**
-     * Begins all time limits again, because another server times the leases from now on. A new leader submits this
-     * before it accepts signs of life.
+     * Names the leader that times the leases from now on. Only old logs contain it: leaders now take over with a
+     * decision of the forwarding protocol.
      *
      * @param keeper a number that distinguishes this leadership from all others
      */

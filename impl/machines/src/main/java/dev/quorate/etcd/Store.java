@@ -156,8 +156,9 @@ public record Store(
     }
 
     /**
-     * About how much memory the changes from this revision on have dropped from the store of an earlier one. Each replaces a place in the map of keys, and
-     * perhaps one in a lease. A key that had a lease may also cause a copy of that lease's set. The history keeps the rest.
+     * Estimates the memory that only the store of revision {@code earlier} still holds, because of the changes from
+     * {@code revision} on. Each change replaces a node in the map of keys, and perhaps one in a lease. A key that had a
+     * lease may also cause a copy of that lease's set. The history keeps the rest.
      */
     public long bytesDroppedSince(long revision, long earlier) {
         long bytes = 0;

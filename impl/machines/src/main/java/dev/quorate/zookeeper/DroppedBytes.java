@@ -15,7 +15,8 @@ public final class DroppedBytes {
     private static final int CONTENT = 144;
 
     /**
-     * The copy of a znode with this many below it does not count. Nearly every write makes one, but an old state has few such znodes.
+     * Copies of znodes with this many descendants are not counted. Nearly every write copies such a znode, but an old
+     * state holds only a few of them.
      */
     private static final int MANY = 4096;
 

@@ -9,7 +9,7 @@ import org.pcollections.TreePMap;
 /**
  * A znode and everything below it.
  *
- * @param contentDigest is kept, because a short request must not have long data hashed again
+ * @param contentDigest the hash of the content; cached, so that a change of the children does not hash the data again
  * @param created the number of children ever created. It is the number of the next sequential child
  * @param pzxid the zxid that last created or deleted a child
  * @param children the children by name
@@ -77,7 +77,7 @@ public record Node(
                 content.ctime(),
                 content.mtime(),
                 content.version(),
-                // A child that was created and is gone was deleted.
+                // cversion counts creations and deletions, and created - children.size() were deleted.
                 2 * created - children.size(),
                 content.aversion(),
                 content.lifetime() instanceof Ephemeral ephemeral ? ephemeral.session() : 0,

@@ -89,7 +89,7 @@ public final class SnapshotReader {
         }
     }
 
-    /** Returns the state, after the last text. */
+    /** Returns the state, after the last part. */
     public State end() {
         close(0);
         sessions.replaceAll((id, session) -> session.withEphemerals(paths(id)));

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A command in the log. Every server applies the same transactions in the same order.
  *
- * <p>A log may contain a transaction twice, because a server submits it again when the leader fails. So the state machine
- * recognizes the second one, and it has no effect.
+ * <p>A log may contain a transaction twice, because a server submits it again when the leader fails. The second
+ * copy of a {@link Write} has no effect. That of an {@link OpenSession} or a {@link MoveSession} takes effect again.
  */
 public sealed interface Transaction {
     /**

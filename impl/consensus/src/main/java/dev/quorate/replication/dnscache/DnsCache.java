@@ -38,7 +38,7 @@ public final class DnsCache implements Protocol<Node, Event, Message> {
         if (resolvers.contains(authority)) {
             throw new IllegalArgumentException(authority + " is the authority, and needs no cache");
         } else if (ttl < 1) {
-            throw new IllegalArgumentException("a time to live of " + ttl + " ticks is none");
+            throw new IllegalArgumentException("the time to live must be at least 1 tick, found " + ttl);
         }
         this.authority = authority;
         this.resolvers = Set.copyOf(resolvers);

@@ -11,7 +11,7 @@ public sealed interface ServerMessage {
 
     Set<NodeId> to();
 
-    /** The connection on which the message travels. That a connection has ended is no message on it. */
+    /** The connection on which the message travels. Empty for a {@link HangUp}, which may overtake others. */
     default Optional<ConnectionId> travelsOn() {
         if (this instanceof ZabMessage m) {
             return Optional.of(m.connection());

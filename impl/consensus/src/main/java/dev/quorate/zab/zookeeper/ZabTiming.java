@@ -71,7 +71,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
 
     private boolean hasClique;
 
-    /** How many discoveries it has begun in a clique since it last had an established leader. Others fail anyway. */
+    /** How many discoveries it has begun since it last had an established leader. Only those in a clique count. */
     private long discoveries;
 
     /** The timers of one of these servers. */

@@ -27,7 +27,7 @@ public sealed interface Event {
     record ClientRequest(NodeId node, Command command) implements Event {
         public ClientRequest {
             if (command.equals(MultiPaxosComplete.NO_OP)) {
-                throw new IllegalArgumentException(command + " is no command of a client");
+                throw new IllegalArgumentException(command + " is reserved for filling gaps");
             }
         }
     }
