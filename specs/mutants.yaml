@@ -180,9 +180,9 @@ raft-complete:
       Equivalent. Only a leader has a transferee.
     "RaftElections.Timeout: without s.leader # None":
       Equivalent. If the node has no leader, the step changes nothing.
-    "RaftElections.Urge: without s.leading.transferee # None":
+    "RaftElections.TimeoutNowIfCaughtUp: without s.leading.transferee # None":
       Equivalent. The node has a transferee, or has just stepped down.
-    "RaftElections.Urge: without s.role = \"Leader\"":
+    "RaftElections.TimeoutNowIfCaughtUp: without s.role = \"Leader\"":
       Equivalent. Only a leader has a transferee.
     "RaftNodes.Pending: without s.currentTerm = before.currentTerm":
       Equivalent. A leader only leads another term in one step if it gets a TimeoutNow of a later term. But the sender

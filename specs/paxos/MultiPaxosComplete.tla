@@ -252,7 +252,7 @@ CanTell(s, firstOpenSlot) == firstOpenSlot > s.snapshot.lastIndex
 MayPromise(s, firstOpenSlot) == ~s.recovering /\ LeastCommitIndex(s) < firstOpenSlot
 
 \* Does s say yes to a pre-vote? It must have lost its leader, too. Replaceable.
-Encourages(s, m) == s.role = "PreCandidate" /\ MayPromise(s, m.firstOpenSlot)
+GrantsPreVote(s, m) == s.role = "PreCandidate" /\ MayPromise(s, m.firstOpenSlot)
 
 \* s after a heartbeat of its leader.
 Reassured(s) == IF s.role = "PreCandidate" THEN Follower(s) ELSE s
@@ -620,7 +620,7 @@ HandlePreVote(m) ==
         s == nodes[n]
     IN  IF Outdated(s, m.ballot)
         THEN Step(n, s, {Refusal(n, m.from, s.ballot)})
-        ELSE Step(n, s, IF Encourages(s, m) THEN {PreVoteReply(n, m.from, m.ballot)} ELSE {})
+        ELSE Step(n, s, IF GrantsPreVote(s, m) THEN {PreVoteReply(n, m.from, m.ballot)} ELSE {})
 
 \* A pre-candidate begins a ballot once a quorum has said yes. Safe because it may do so at any time,
 \* and then counts promises from the start. See OneProposalPerBallot and ChosenStays.

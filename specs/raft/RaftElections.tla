@@ -24,7 +24,7 @@ UpToDate(log, lastLogIndex, lastLogTerm) ==
 Disregards(s, m) == s.leader # None /\ m.term > s.currentTerm /\ ~m.transfer
 
 \* Does a node say yes to a pre-vote? Replaceable.
-Encourages(s, m) ==
+GrantsPreVote(s, m) ==
     /\ m.term >= s.currentTerm
     /\ s.leader = None
     /\ UpToDate(s.log, m.lastLogIndex, m.lastLogTerm)
@@ -72,7 +72,7 @@ Ask(n, s) ==
 
 \* Tells the node that should take over to start an election, once it has the whole log (thesis,
 \* section 3.10).
-Urge(n, s) ==
+TimeoutNowIfCaughtUp(n, s) ==
     IF s.role = "Leader" /\ s.leading.transferee # None /\ s.leading.matchIndex[s.leading.transferee] = LastIndex(s.log)
     THEN {TimeoutNow(n, s.leading.transferee, s.currentTerm)}
     ELSE {}
@@ -108,7 +108,7 @@ TransferLeadership(n, p) ==
     IN  /\ nodes[n].role = "Leader"
         /\ nodes[n].leading.transferee = None
         /\ p \in OtherVoters(n, s)
-        /\ Step(n, s, Urge(n, s))
+        /\ Step(n, s, TimeoutNowIfCaughtUp(n, s))
 
 \* The transfer has taken too long, so leader n continues to lead. Safe because n only leads its own
 \* term. Another node may have won a later one, but that node has every entry that n can still
@@ -127,7 +127,7 @@ AbortTransfer(n) ==
 HandlePreVote(m) ==
     LET n == m.to
         s == nodes[n]
-        granted == Encourages(s, m)
+        granted == GrantsPreVote(s, m)
     IN  Step(n, s, {PreVoteReply(n, m.from, IF granted THEN m.term ELSE s.currentTerm, granted)})
 
 \* A pre-candidate counts the pre-votes, and starts an election once a quorum has said yes.

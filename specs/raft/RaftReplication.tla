@@ -155,7 +155,7 @@ HandleAppendEntriesReply(m) ==
     IN  IF m.term < s.currentTerm \/ p \notin DOMAIN s.leading.matchIndex THEN
             Step(n, s, {})
         ELSE IF m.success THEN
-            Step(n, matched, IF s.leading.transferee = p THEN Urge(n, matched) ELSE {})
+            Step(n, matched, IF s.leading.transferee = p THEN TimeoutNowIfCaughtUp(n, matched) ELSE {})
         ELSE
             Step(n, [heard EXCEPT !.leading.nextIndex[p] = next, !.leading.matchIndex[p] = Min(@, next - 1)], {})
 =============================================================================

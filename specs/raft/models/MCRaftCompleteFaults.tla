@@ -37,7 +37,7 @@ Regards(s, m) == FALSE
 GoAlong(m) ==
     LET n == m.to
         s == nodes[n]
-        granted == Encourages(s, m)
+        granted == GrantsPreVote(s, m)
     IN  Step(n, IF granted THEN Adopt(s, m.term + 1) ELSE s,
              {PreVoteReply(n, m.from, IF granted THEN m.term ELSE s.currentTerm, granted)})
 

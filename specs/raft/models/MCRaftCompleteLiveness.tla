@@ -67,7 +67,7 @@ LearnerSpec == LiveInit /\ [][Widowed]_liveVars /\ WF_unhidden(Widowed)
 
 AnotherLeads == <>(nodes[Two].role = "Leader")
 
-\* Planted fault, for Encourages: a node refuses if it believes that it is not a voter.
+\* Planted fault, for GrantsPreVote: a node refuses if it believes that it is not a voter.
 OnlyVotersVote(s, m) ==
     /\ m.term >= s.currentTerm
     /\ s.leader = None

@@ -620,7 +620,7 @@ raft-complete/learner-refuses:
     Planted fault: a node refuses to vote because it does not know yet that it is a voter. The cluster never gets a new
     leader.
   like: learner-votes
-  with: Encourages <- OnlyVotersVote
+  with: GrantsPreVote <- OnlyVotersVote
   size: modest
   violates: AnotherLeads
   distinct: 7

@@ -208,7 +208,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /** Whether a node says yes to a pre-vote. */
-    private static boolean encourages(Node s, PreVote m) {
+    private static boolean grantsPreVote(Node s, PreVote m) {
         return m.term() >= s.currentTerm()
                 && s.leader().isEmpty()
                 && upToDate(s.log(), m.lastLogIndex(), m.lastLogTerm());
@@ -282,7 +282,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /** Tells the node that should take over to start an election, once it has the whole log (thesis, section 3.10). */
-    private static Set<Message> urge(NodeId n, Node s) {
+    private static Set<Message> timeoutNowIfCaughtUp(NodeId n, Node s) {
         Optional<NodeId> p = s.leading().transferee();
         return p.isPresent() && s.leading().matchIndex().get(p.get()) == s.log().lastIndex()
                 ? Set.of(new TimeoutNow(n, p.get(), s.currentTerm()))
@@ -334,7 +334,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         Node next = s.withLeading(s.leading().withTransferee(Optional.of(p)).withTransferred(true));
-        return new Step<>(next, urge(n, next));
+        return new Step<>(next, timeoutNowIfCaughtUp(n, next));
     }
 
     /** The transfer has taken too long, so the leader continues to lead and accepts commands again. */
@@ -344,7 +344,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /** Answers a pre-vote. This changes no state and does not count as contact with a leader. */
     private static Step<Node, Message> handlePreVote(NodeId n, Node s, PreVote m) {
-        boolean granted = encourages(s, m);
+        boolean granted = grantsPreVote(s, m);
         return Step.sending(s, new PreVoteReply(n, m.from(), granted ? m.term() : s.currentTerm(), granted));
     }
 
@@ -628,7 +628,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                     .withMatchIndex(except(leading.matchIndex(), p, newMatch));
             Node matched = advanceCommitIndex(n, heard.withLeading(known));
             boolean isTransferee = leading.transferee().equals(Optional.of(p));
-            return new Step<>(matched, isTransferee ? urge(n, matched) : Set.of());
+            return new Step<>(matched, isTransferee ? timeoutNowIfCaughtUp(n, matched) : Set.of());
         }
         // Usually, the follower lacks entries that it has not acknowledged. But it may also have lost the end of its
         // log, and would then refuse every message. See `quorate show raft-complete/never-further-back`.

@@ -90,7 +90,7 @@ public final class RaftTiming implements Timing<Node, Event> {
                 timers.stop(timer);
             }
             timers.start(ELECTION, electionMin, electionMax);
-        } else if (hasHope(event, after)) {
+        } else if (restartsTimer(event, after)) {
             timers.start(ELECTION, electionMin, electionMax);
         }
     }
@@ -125,7 +125,7 @@ public final class RaftTiming implements Timing<Node, Event> {
      * Whether a node restarts its election timer: after a timeout or a restart, a message from the current leader, or a
      * vote for a candidate (§5.2).
      */
-    private static boolean hasHope(Event event, Node after) {
+    private static boolean restartsTimer(Event event, Node after) {
         if (event instanceof Event.Receive receive) {
             boolean current = receive.message().term() == after.currentTerm();
             return current

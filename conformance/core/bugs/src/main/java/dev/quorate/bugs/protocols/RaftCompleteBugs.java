@@ -49,12 +49,12 @@ public final class RaftCompleteBugs {
     private RaftCompleteBugs() {}
 
     @Bug(
-            value = "A node encourages candidates although it has a leader.",
-            method = "encourages",
-            seen = {"baidu/braft#492 a leader encourages every node that comes back", "sofastack/sofa-jraft#15 the same"
+            value = "A node grants pre-votes to candidates although it has a leader.",
+            method = "grantsPreVote",
+            seen = {"baidu/braft#492 a leader grants pre-votes to every node that comes back", "sofastack/sofa-jraft#15 the same"
             })
-    public static boolean disloyalPreVote(Original<Boolean> encourages, Node s, PreVote m) {
-        return encourages.call(s.withLeader(Optional.empty()), m);
+    public static boolean disloyalPreVote(Original<Boolean> grantsPreVote, Node s, PreVote m) {
+        return grantsPreVote.call(s.withLeader(Optional.empty()), m);
     }
 
     @Bug(

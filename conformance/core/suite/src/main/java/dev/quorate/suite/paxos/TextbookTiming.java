@@ -31,7 +31,7 @@ final class TextbookTiming implements Timing<Node, Event> {
     public void stepped(Node before, Event event, Node after, Timers timers) {
         if (after.role() == LEADER) {
             timers.stop(ELECTION);
-        } else if (before.role() == LEADER || hasHope(event, after)) {
+        } else if (before.role() == LEADER || restartsTimer(event, after)) {
             timers.start(ELECTION, ELECTION_MIN, ELECTION_MAX);
         }
     }
@@ -40,7 +40,7 @@ final class TextbookTiming implements Timing<Node, Event> {
      * Whether a node restarts its timer: it has just tried to lead, another node tries, or the log grows. An Accept
      * does not count. If an earlier one was lost, only a new ballot can close the gap in the log.
      */
-    private static boolean hasHope(Event event, Node after) {
+    private static boolean restartsTimer(Event event, Node after) {
         if (event instanceof Event.Receive receive) {
             Message m = receive.message();
             return m.ballot() == after.ballot() && (m instanceof Prepare || m instanceof Commit);

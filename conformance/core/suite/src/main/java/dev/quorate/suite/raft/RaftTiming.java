@@ -34,7 +34,7 @@ public record RaftTiming(List<NodeId> nodes) implements Timing<Node, Event> {
             if (led) {
                 timers.stop(HEARTBEAT);
             }
-            if (led || hasHope(event, after)) {
+            if (led || restartsTimer(event, after)) {
                 started(timers);
             }
         } else if (!led) {
@@ -51,7 +51,7 @@ public record RaftTiming(List<NodeId> nodes) implements Timing<Node, Event> {
      * Whether a node restarts its election timer: after a timeout or a restart, a message from the leader, or a vote
      * for a candidate (§5.2).
      */
-    private static boolean hasHope(Event event, Node after) {
+    private static boolean restartsTimer(Event event, Node after) {
         if (event instanceof Event.Receive receive) {
             return receive.message().term() == after.currentTerm()
                     && (receive.message() instanceof AppendEntries

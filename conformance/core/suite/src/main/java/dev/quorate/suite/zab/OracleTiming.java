@@ -74,7 +74,7 @@ final class OracleTiming implements Timing<Node, Event> {
     public void stepped(Node before, Event event, Node after, Timers timers) {
         histories.put(
                 event.node(), new End(after.currentEpoch(), after.history().lastZxid()));
-        if (hasMany(after) && !hasMany(before)) {
+        if (isCompactionDue(after) && !isCompactionDue(before)) {
             timers.start(COMPACTION, 0, COMPACTION_MAX);
         }
         if (after.phase() == ELECTION) {
@@ -88,13 +88,13 @@ final class OracleTiming implements Timing<Node, Event> {
                 timers.stop(ORACLE + i);
             }
         }
-        if (hasHope(before, event, after)) {
+        if (restartsTimer(before, event, after)) {
             timers.start(TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         }
     }
 
     /** Whether a server restarts its timer, because it sees progress. */
-    private static boolean hasHope(Node before, Event event, Node after) {
+    private static boolean restartsTimer(Node before, Event event, Node after) {
         if (before.phase() != after.phase() || before.acceptedEpoch() != after.acceptedEpoch()) {
             return true;
         }
@@ -113,14 +113,14 @@ final class OracleTiming implements Timing<Node, Event> {
         return s.phase() == BROADCAST && s.lastCommitted() == s.history().length();
     }
 
-    private static boolean hasMany(Node s) {
+    private static boolean isCompactionDue(Node s) {
         return s.lastCommitted() - s.history().snapshot().lastIndex() >= MANY;
     }
 
     @Override
     public List<Event> due(NodeId node, int timer, Node state) {
         if (timer == COMPACTION) {
-            return hasMany(state) ? List.of(new Event.Compact(node, state.lastCommitted())) : List.of();
+            return isCompactionDue(state) ? List.of(new Event.Compact(node, state.lastCommitted())) : List.of();
         } else if (timer != TIMEOUT) {
             return List.of(new Event.Elect(node, candidates.get(timer - ORACLE)));
         }

@@ -271,7 +271,7 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     }
 
     /** Whether s says yes to a pre-vote. It must have lost its leader, too. */
-    private boolean encourages(Node s, PreVote m) {
+    private boolean grantsPreVote(Node s, PreVote m) {
         return s.role() == PRE_CANDIDATE && mayPromise(s, m.firstOpenSlot());
     }
 
@@ -722,7 +722,7 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         if (outdated(s, m.ballot())) {
             return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
         }
-        return encourages(s, m) ? Step.sending(s, new PreVoteReply(n, m.from(), m.ballot())) : Step.to(s);
+        return grantsPreVote(s, m) ? Step.sending(s, new PreVoteReply(n, m.from(), m.ballot())) : Step.to(s);
     }
 
     /** A pre-candidate begins a ballot once a quorum has said yes. */

@@ -152,7 +152,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
             timers.start(STAND, 0, 0);
         } else if (before.role() == LEADER
                 || (before.role() != CANDIDATE && after.role() == CANDIDATE)
-                || hasHope(event, after)) {
+                || restartsTimer(event, after)) {
             // On a slow link, a promise can take longer than one timeout. Every candidate would give up before it
             // arrives.
             long timeout = electionTimeout
@@ -185,7 +185,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
      * Whether a node starts a full election timeout again: it has just tried to lead, heard from a leader, or promised
      * a ballot to a node that may lead.
      */
-    private static boolean hasHope(Event event, Node after) {
+    private static boolean restartsTimer(Event event, Node after) {
         if (event instanceof Event.Receive receive) {
             Message m = receive.message();
             return m.ballot() == after.ballot()
