@@ -109,7 +109,11 @@ final class ClientCommand {
             @Option(names = "--prev-kv", description = "Print the keys as they were before, too.") boolean previous,
             @Option(names = "--count", paramLabel = "N", description = "Stop after N changes.") Long count) {
         WatchPrinter watch = new WatchPrinter(keys, previous, revision, count == null ? Long.MAX_VALUE : count);
-        return options.with(watch::run);
+        return options.with(client -> {
+            // A watch reconnects for ever. This read fails if no server answers at the start, and says why.
+            latest(client);
+            watch.run(client);
+        });
     }
 
     @Command(mixinStandardHelpOptions = true, description = "Forget how keys were before a revision.")

@@ -268,6 +268,7 @@ class ServeCommandTest {
     void aClientWithoutAServerSaysThatThereIsNoAnswer() throws IOException {
         String nobody = "127.0.0.1:" + free();
         client(nobody, "--timeout", "1s", "get", "k").assertEnds(3, "no answer within 1 s: cannot connect to");
+        client(nobody, "--timeout", "1s", "watch", "k").assertEnds(3, "no answer within 1 s: cannot connect to");
         member(nobody, "status").assertEnds(3, "no leader");
         client("nowhere", "get", "k").assertEnds(2, "expected HOST:PORT");
         client(nobody, "--timeout", "0s", "get", "k").assertEnds(2, "expected a time above 0");
