@@ -44,6 +44,10 @@ final class ClientOptions {
         try (EtcdClient client = EtcdClient.open(
                 ClusterInputs.servers("--endpoints", endpoints), tls.files(), ClusterInputs.timeout(timeout))) {
             action.accept(client);
+            if (System.out.checkError()) {
+                System.err.println("cannot write the answer to standard output");
+                return ServerCommands.UNDECIDED;
+            }
             return 0;
         } catch (IOException e) {
             throw new UsageException(e.getMessage(), e);

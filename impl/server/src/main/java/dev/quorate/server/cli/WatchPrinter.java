@@ -71,7 +71,7 @@ final class WatchPrinter {
         if (response.getCreated() ? next == 0 : response.getEventsCount() == 0) {
             next = Math.max(next, response.getHeader().getRevision() + 1);
         }
-        if (left == 0) {
+        if (left == 0 || System.out.checkError()) {
             enough.complete(null);
         }
     }

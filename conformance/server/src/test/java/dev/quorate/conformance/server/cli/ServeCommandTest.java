@@ -19,6 +19,8 @@ import dev.quorate.testing.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -245,6 +247,8 @@ class ServeCommandTest {
             client(at, "get", "k2", "--from-key").assertEnds(0, "k2\nx\n");
             client(at, "get", "k", "l", "--prefix").assertEnds(2, "at most one of END, --prefix and --from-key");
             client(at, "watch", "k", "--rev", "1", "--count", "2").assertEnds(0, "PUT\nk\nv\nPUT\nk\nw\n");
+            withClosedOutput(at, "get").assertEnds(3, "cannot write the answer");
+            withClosedOutput(at, "watch").assertEnds(3, "cannot write the answer");
             System.setIn(new ByteArrayInputStream("text".getBytes(StandardCharsets.UTF_8)));
             client(at, "put", "input").assertEnds(0, "OK");
             client(at, "get", "input").assertEnds(0, "input\ntext\n");
@@ -277,6 +281,15 @@ class ServeCommandTest {
 
     private static Run client(String cluster, String... arguments) {
         return run("client", "--endpoints", cluster, arguments);
+    }
+
+    private static Run withClosedOutput(String cluster, String command) {
+        return Run.of(unused -> {
+            PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+            closed.close();
+            System.setOut(closed);
+            return ServerCommands.run("client", command, "k", "--rev", "2", "--endpoints", cluster);
+        });
     }
 
     private static Run member(String cluster, String... arguments) {
