@@ -24,6 +24,9 @@ final class ClusterInputs {
 
     private static final int MAX_SERVERS = 30;
 
+    /** A timeout must fit into a long, in nanoseconds. */
+    private static final long MAX_TIMEOUT_HOURS = 1_000_000;
+
     private ClusterInputs() {}
 
     /** Parses the servers of a cluster, such as {@code 1=127.0.0.1:7101,2=127.0.0.1:7102}. */
@@ -81,6 +84,8 @@ final class ClusterInputs {
         }
         if (time.isZero() || time.isNegative()) {
             throw new UsageException("--timeout " + text + ": expected a time above 0, such as 90s, 10m or 2h");
+        } else if (time.toHours() > MAX_TIMEOUT_HOURS) {
+            throw new UsageException("--timeout " + text + ": expected at most " + MAX_TIMEOUT_HOURS + "h");
         }
         return time;
     }

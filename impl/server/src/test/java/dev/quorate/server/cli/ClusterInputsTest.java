@@ -18,7 +18,7 @@ class ClusterInputsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0s", "-5s", "90", "soon"})
+    @ValueSource(strings = {"0s", "-5s", "90", "soon", "9999999h"})
     void anInvalidTimeoutIsAUsageError(String text) {
         assertThrows(UsageException.class, () -> ClusterInputs.timeout(text));
     }
