@@ -45,7 +45,10 @@ public final class Connector implements AutoCloseable {
         grpc = new GrpcClient(files);
     }
 
-    /** Only the servers have the superuser's hash. It must not cross the network, and the proof ends with the folder. */
+    /**
+     * An HMAC of a server's data folder, keyed with the superuser's hash. It shows that the server knows the hash,
+     * without sending it. It is valid only while that folder belongs to a member.
+     */
     public static String proof(String superuser, String folder) {
         return Hashing.hmacSha256(superuser.getBytes(StandardCharsets.UTF_8))
                 .hashString(folder, StandardCharsets.UTF_8)

@@ -74,7 +74,7 @@ public final class MemberChanges {
         join(id, role);
     }
 
-    /** Lets a learner vote. It does not wait for one that is away, because the caller may have given up when that returns. */
+    /** Lets a learner vote. Fails if the learner is away, because the caller may give up before it returns. */
     public void promote(NodeId id) {
         checkChangeable();
         follow(all -> {

@@ -6,11 +6,9 @@ import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A watch, and what its client wants to hear. Two watches are never the same, so this is not a record.
- */
+/** A watch, and what its client wants to hear. Watches are compared by identity, so this is not a record. */
 final class ClientWatch {
-    /** A field that the messages do not know: whether large answers may be sent in parts. */
+    /** A field that jetcd's classes lack: whether large answers may be sent in parts. */
     private static final int FRAGMENT = 8;
 
     /** The memory of a watch, besides its keys. */

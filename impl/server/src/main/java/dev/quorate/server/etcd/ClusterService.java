@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** Lists and changes the members of the cluster. */
 record ClusterService(FrontEnd frontEnd, ServerView view, boolean isSecure) {
-    /** A field that the messages do not know: whether only a server that is up to date may list the members. */
+    /** A field that jetcd's classes lack: whether only a server that is up to date may list the members. */
     private static final int LINEARIZABLE = 1;
 
     void addTo(Methods methods) {

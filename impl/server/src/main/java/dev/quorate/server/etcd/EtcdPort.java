@@ -104,7 +104,10 @@ public final class EtcdPort implements AutoCloseable {
         return new EtcdPort(port, helper);
     }
 
-    /** A server that finds no cluster must say so. With Zab, one that fetches a snapshot has no leader yet. */
+    /**
+     * Whether this server knows a leader, or is connected to a majority. With Zab, one that fetches a snapshot has no
+     * leader yet. A server that finds no cluster must not hold its clients, so that they get an error.
+     */
     private static boolean mayCatchUp(ServerView view) {
         long voters =
                 view.members().stream().filter(member -> !member.isLearner()).count();

@@ -59,7 +59,7 @@ final class EtcdSnapshot {
         Encoder next = new Encoder();
         next.number(FORMAT).number(state.summary().digest()).number(store.compacted());
         next.number(state.leases().keeper()).number(state.connections().opened());
-        // States from before the first takeover keep their bytes.
+        // These two fields are optional. The reader takes missing ones for 0.
         if (state.leases().term() != 0 || state.leases().stamp() != 0) {
             next.number(state.leases().term()).number(state.leases().stamp());
         }

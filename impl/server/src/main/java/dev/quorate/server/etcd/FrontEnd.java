@@ -71,7 +71,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private static final long NODE_BYTES = 40;
 
-    /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
+    /** The longest time for which listeners hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
 
     /** If a whole state and this much more is compacted while this thread is stuck, its watches end as compacted. The events would fill the heap. */

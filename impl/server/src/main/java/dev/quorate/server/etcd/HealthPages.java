@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The pages that tell load balancers and Kubernetes' probes how this server is. They look like etcd's. */
+/** The health checks over HTTP, for load balancers and Kubernetes' probes. They look like etcd's. */
 record HealthPages(FrontEnd frontEnd) {
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;

@@ -138,7 +138,10 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                                 .answer()));
     }
 
-    /** About how many keys and events an operation looks at. A range with more than {@code measured} keys is simply much. */
+    /**
+     * About how many keys and events an operation looks at. A range with more than {@code measured} keys is not
+     * measured, and counts as more than {@link FrontEnd#LITTLE_WORK}.
+     */
     private static long work(Operation operation, Store store, int measured) {
         if (operation instanceof Request.Txn txn) {
             // With many parts, the estimate itself would take long.
@@ -167,7 +170,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                 : 1;
     }
 
-    /** A long key or value counts as one more for each 2 kB. So a single one is never much, but a few can be. */
+    /** The work of copying at most {@code most} keys: one unit for each key, and one for each 2 kB. */
     private static long copied(KeyRange keys, long most, Store store, int measured) {
         if (keys.isSingleKey()) {
             return 1 + length(store.get(keys.key())) / BYTES_AS_KEY;

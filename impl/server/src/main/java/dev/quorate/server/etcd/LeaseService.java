@@ -41,7 +41,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
                         "etcdserverpb.Lease/LeaseTimeToLive",
                         LeaseTimeToLiveRequest.getDefaultInstance(),
                         this::timeToLive)
-                // The request is empty, like that for a revocation without a lease.
+                // jetcd has no class for this request. It is empty, so any other class can parse it.
                 .add(
                         "etcdserverpb.Lease/LeaseLeases",
                         LeaseRevokeRequest.getDefaultInstance(),
@@ -182,7 +182,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
                                 .build()));
     }
 
-    /** The messages do not know this answer: its second field is repeated, and contains the number of a lease, as field 1. */
+    /** jetcd has no class for this answer. Its field 2 is a list of messages, each with a lease's id in field 1. */
     private static UnknownFieldSet leases(State state) {
         Field.Builder leases = Field.newBuilder();
         for (long id : state.leases().byId().keySet()) {

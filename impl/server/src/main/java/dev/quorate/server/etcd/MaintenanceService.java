@@ -29,7 +29,7 @@ import io.etcd.jetcd.api.StatusResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Tells operators how this server is, and does what they ask for. */
+/** etcd's maintenance API: status, alarms, hashes, backups, and the transfer of the leadership. */
 final class MaintenanceService {
     /** The version of etcd whose API this is. Some clients do without features if it is lower than 3.5.13. */
     static final String VERSION = "3.5.21";

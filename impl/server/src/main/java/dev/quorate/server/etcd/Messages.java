@@ -52,13 +52,13 @@ final class Messages {
         return ByteString.copyFrom(text, StandardCharsets.ISO_8859_1);
     }
 
-    /** A number of a field that the messages do not know; 0 if it is missing. */
+    /** The value of a numeric field that jetcd's classes lack; 0 if it is missing. */
     static long number(UnknownFieldSet fields, int field) {
         List<Long> values = fields.getField(field).getVarintList();
         return values.isEmpty() ? 0 : values.get(values.size() - 1);
     }
 
-    /** A field that the messages do not know, with the value {@code true}. */
+    /** A field that jetcd's classes lack, with the value {@code true}. */
     static UnknownFieldSet flag(int field) {
         return UnknownFieldSet.newBuilder()
                 .addField(field, UnknownFieldSet.Field.newBuilder().addVarint(1).build())

@@ -29,7 +29,7 @@ final class WatchHub implements FrontEnd.Listener {
     /** About how many events a watch looks at before it is the turn of others. */
     private static final int TURN = 1000;
 
-    /** So many watches take their turns before the thread reads its sockets again; fewer if that takes long. */
+    /** At most this many watches catch up before the thread reads its sockets again; fewer if that takes long. */
     private static final int WATCHES_PER_TURN = 32;
 
     private static final long TURN_NANOS = 10_000_000;

@@ -19,10 +19,10 @@ import java.util.Set;
 
 /** A stream of events to a client, for any number of its watches. */
 final class WatchStream implements Receiver<WatchRequest> {
-    /** A field that the messages do not know: the number that the client has chosen for its watch. */
+    /** A field that jetcd's classes lack: the number that the client has chosen for its watch. */
     private static final int WATCH_ID = 7;
 
-    /** A field that the messages do not know: whether the next response continues this one. */
+    /** A field that jetcd's classes lack: whether the next response continues this one. */
     private static final int FRAGMENT = 7;
 
     /** The number that etcd sends if there is no watch. */
@@ -81,7 +81,7 @@ final class WatchStream implements Receiver<WatchRequest> {
         }
     }
 
-    /** A number that no watch has had, so that the client cannot confuse it with one that has ended. */
+    /** The server never assigns a number twice, so that the client cannot confuse a new watch with an ended one. */
     private long newId() {
         while (watches.containsKey(nextId)) {
             nextId++;

@@ -26,7 +26,7 @@ public interface Call {
         return false;
     }
 
-    /** Is equal for the calls that share a connection. */
+    /** Identifies the connection: calls that share one return equal objects. */
     default Object connection() {
         return this;
     }

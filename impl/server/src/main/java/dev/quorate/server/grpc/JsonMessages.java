@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Translates between JSON and the messages of a method. The way leads through their bytes, so that a service sees exactly
- * what it would see of gRPC, even if its classes lack a field that the descriptor has.
+ * Translates between JSON and the messages of a method. Each message is serialized and parsed again, so that a service
+ * sees exactly what it would see of gRPC, even if its classes lack a field that the descriptor has.
  */
 record JsonMessages(MethodDescriptor method) {
     /** Protects the stack. It is more than the parser accepts. */

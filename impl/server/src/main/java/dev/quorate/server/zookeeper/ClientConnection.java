@@ -41,7 +41,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** A client may always have this many bytes of requests, however much the others have. */
     private static final int FEW_BYTES = 4 << 10;
 
-    /** While so few short packets wait, further ones are still read, because they may be pings. */
+    /** While fewer short packets than this wait, further ones are still read, because they may be pings. */
     private static final int FEW_PACKETS = 256;
 
     /** A long packet may keep others waiting for this many half ticks, unless {@link #PROGRESS_BYTES} of it arrive. */

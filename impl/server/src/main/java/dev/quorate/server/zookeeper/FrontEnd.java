@@ -70,7 +70,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private boolean admitting;
     private final AtomicLong behind = new AtomicLong();
 
-    /** While states are skipped, it has the last one, until this thread takes it. Only the replica's thread uses the field. */
+    /** The latest skipped state, until the port's thread takes it. Only the replica's thread uses the field. */
     private AtomicReference<State> skippedTo = new AtomicReference<>();
 
     /** The last contact with the leader, in nanoseconds. The replica's thread writes it. */

@@ -23,7 +23,7 @@ final class InputMemory<C> {
         this.admitted = admitted;
     }
 
-    /** Whether a connection has room. If not, it gets that after those that have asked before. */
+    /** Reserves memory for a connection. If none is free, returns false and queues the connection. */
     boolean admits(C connection, int bytes) {
         if (holders.containsKey(connection)) {
             return true;

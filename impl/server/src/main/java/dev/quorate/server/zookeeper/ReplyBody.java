@@ -28,7 +28,10 @@ record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records
         return new ReplyBody(true, error, List.of(records), OptionalLong.empty());
     }
 
-    /** For a reply that may come before a client has renewed all its watches. It would miss the events up to the present zxid. */
+    /**
+     * A copy with this zxid in its header. For a reply that may come before a client has renewed all its watches: with
+     * the present zxid, the client would renew the rest from there, and miss earlier events.
+     */
     ReplyBody withZxid(long zxid) {
         return new ReplyBody(failed, error, records, OptionalLong.of(zxid));
     }

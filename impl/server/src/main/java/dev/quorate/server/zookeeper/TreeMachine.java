@@ -209,7 +209,8 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
                 if (!(znode.lifetime() instanceof Lifetime.TimeToLive limit)) {
                     return Optional.of(new Transaction.DeleteUnused(last, millis));
                 }
-                // With the earliest time, an overtaking write prevents it unless its clock is a whole TTL behind.
+                // The deletion carries the first moment at which the znode has expired. So a write that reaches the
+                // log first saves the znode, unless the clock of its server is a whole time to live behind.
                 return times.isRecent(znode.mzxid(), limit.milliseconds(), millis)
                         ? Optional.empty()
                         : Optional.of(new Transaction.DeleteUnused(last, znode.mtime() + limit.milliseconds() + 1));
