@@ -517,8 +517,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             if (why != null && why.getCause() instanceof StatusException known) {
                 throw known;
             } else if (why != null) {
-                throw Errors.of(
-                        Code.FAILED_PRECONDITION, String.valueOf(why.getCause().getMessage()));
+                Throwable cause = why.getCause();
+                // A refusal says that nothing has happened. After a timeout, a change may still take effect.
+                boolean isRefusal = cause instanceof IllegalArgumentException || cause instanceof UnsupportedOperationException;
+                throw Errors.of(isRefusal ? Code.FAILED_PRECONDITION : Code.UNKNOWN, String.valueOf(cause.getMessage()));
             }
             then.run();
         })));

@@ -1,5 +1,7 @@
 package dev.quorate.server.storage;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * The owner of a data folder. A node that used the folder of another one would vote on its behalf.
  *
@@ -8,7 +10,8 @@ package dev.quorate.server.storage;
  * @param protocol the protocol that writes the records
  */
 public record FolderIdentity(String cluster, String node, String protocol) {
-    private static final int MAX_CHARACTERS = 200;
+    /** In UTF-8. The handshake between servers has the same limit. */
+    private static final int MAX_BYTES = 200;
 
     public FolderIdentity {
         check("cluster", cluster);
@@ -19,10 +22,10 @@ public record FolderIdentity(String cluster, String node, String protocol) {
     private static void check(String what, String name) {
         if (name.isBlank()
                 || !name.equals(name.strip())
-                || name.length() > MAX_CHARACTERS
+                || name.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES
                 || name.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("invalid " + what + " name '" + name + "': expected one line of 1 to "
-                    + MAX_CHARACTERS + " characters, without spaces around it");
+                    + MAX_BYTES + " bytes, without spaces around it");
         }
     }
 }
