@@ -58,16 +58,27 @@ public final class FlowFigure {
     }
 
     /**
-     * Returns the figure of a trace with a name, line by line. Without messages, or with more nodes than fit beside each
-     * other, returns the steps instead.
+     * Returns the figure of a trace with a name, line by line. Returns the steps instead if there are no messages, if
+     * the nodes do not fit beside each other, or if a sender or receiver has no column of its own.
      */
     public static List<String> of(String name, Trace trace) {
+        if (MessageFlow.nodes(trace).contains(MessageFlow.CLIENT)) {
+            return Narrative.of(name, trace);
+        }
         FlowFigure figure = new FlowFigure(trace);
-        if (figure.labels > WIDTH - LEAST_LABEL / 2 || figure.rows.stream().allMatch(row -> row.arrows.isEmpty())) {
+        if (figure.labels > WIDTH - LEAST_LABEL / 2
+                || figure.rows.stream().allMatch(row -> row.arrows.isEmpty())
+                || !figure.rows.stream().allMatch(figure::hasColumns)) {
             return Narrative.of(name, trace);
         }
         figure.draw(name);
         return List.copyOf(figure.lines);
+    }
+
+    private boolean hasColumns(Row row) {
+        return columns.keySet().containsAll(row.nodes)
+                && row.arrows.stream()
+                        .allMatch(arrow -> columns.containsKey(arrow.from()) && columns.containsKey(arrow.to()));
     }
 
     private void draw(String name) {

@@ -7,9 +7,11 @@ import dev.quorate.checker.Repository;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.ValueParser;
 import dev.quorate.checker.value.Words;
 import dev.quorate.harness.trace.FlowFigure;
 import dev.quorate.harness.trace.MessageFlow;
+import dev.quorate.harness.trace.Narrative;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +98,20 @@ class FlowFigureTest {
         assertEquals(
                 List.of("counter/model: Counts.", "0  the initial state", "     x = 0", "1  Count", "     x = 1"),
                 FlowFigure.of("counter/model", trace));
+    }
+
+    @Test
+    void aTraceWhoseSenderHasNoColumnOfItsOwnIsToldStepByStep() {
+        Trace.Header header =
+                new Trace.Header("store", "model", "Writes.", Map.of(), Optional.empty(), OptionalInt.empty());
+        Value event = Value.record(Map.of("type", Value.of("Write"), "node", Value.model("client")));
+        Value fromOutside = ValueParser.parse("[type |-> \"Receive\", node |-> n1, message |-> [from |-> c1]]");
+        for (Value each : List.of(event, fromOutside)) {
+            Value nodes = Value.function(Map.of(each.field("node").orElseThrow(), Value.of(0)));
+            Map<String, Value> state = Map.of("nodes", nodes, "event", each);
+            Trace trace = Trace.of(header, List.of(state, state), OptionalInt.empty());
+            assertEquals(Narrative.of("store/model", trace), FlowFigure.of("store/model", trace));
+        }
     }
 
     private static List<String> rows(String trace) {
