@@ -73,8 +73,12 @@ final class HangUps {
         this.alone = alone;
     }
 
-    /** Reads the logs, if the spec has connections. */
-    static HangUps of(List<Path> logs) {
+    /**
+     * Reads the logs, if the spec has connections.
+     *
+     * @param typed whether to check the types of all values
+     */
+    static HangUps of(List<Path> logs, boolean typed) {
         String spec;
         try (LogReader first = LogReader.open(logs.get(0), false)) {
             spec = first.header().spec();
@@ -86,7 +90,7 @@ final class HangUps {
         HangUps all = new HangUps(
                 connections.get().restarts(), connections.get().alone().map(Field::of));
         for (Path log : logs) {
-            try (LogReader reader = LogReader.open(log, false)) {
+            try (LogReader reader = LogReader.open(log, typed)) {
                 for (Optional<LogLine> line = reader.next(); line.isPresent(); line = reader.next()) {
                     if (line.get() instanceof LogLine.Init init) {
                         init.states().forEach((node, state) -> all.disconnects(node, new StateChange.To(state)));

@@ -59,7 +59,7 @@ final class LogMerge implements LogSource {
     }
 
     private void start(List<Path> logs, boolean typed) {
-        hangUps = HangUps.of(logs);
+        hangUps = HangUps.of(logs, typed);
         Map<NodeId, Value> states = new LinkedHashMap<>();
         for (Path log : logs) {
             LogReader reader = LogReader.open(log, typed);

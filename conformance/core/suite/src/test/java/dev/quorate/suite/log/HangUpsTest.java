@@ -1,7 +1,10 @@
 package dev.quorate.suite.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
 import dev.quorate.harness.binding.Binding;
@@ -12,6 +15,8 @@ import dev.quorate.zab.complete.Event;
 import dev.quorate.zab.complete.Message;
 import dev.quorate.zab.complete.Node;
 import dev.quorate.zab.complete.ZabComplete;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,6 +82,15 @@ class HangUpsTest {
                 new Logged(new Event.Elect(N2, N2), Map.of(N2, 4L)),
                 new Logged(new Event.Receive(N2, CALL), Map.of(N1, 1L, N2, 5L)));
         assertEquals(List.of("n2 1", "n2 2", "n2 3", "n1 1", "n2 4", "n2 5"), merged(one, other));
+    }
+
+    @Test
+    void anEventOfTheWrongTypeIsReportedWithItsLine() throws IOException {
+        Path one = log(N1);
+        String line = "{\"seq\":2,\"node\":\"n1\",\"event\":\"Timeout\",\"changes\":{},\"clock\":{\"n1\":1}}\n";
+        Files.writeString(one, Files.readString(one) + line);
+        BadInputException refusal = assertThrows(BadInputException.class, () -> merged(one, log(N2)));
+        assertTrue(refusal.getMessage().contains("n1.ndjson:3: event"), refusal::getMessage);
     }
 
     @SuppressWarnings("unchecked") // ZabComplete's binding has these types.
