@@ -18,7 +18,7 @@ public final class Profile {
         public static final Setting DUPLICATION = new Setting(
                 "duplication",
                 0,
-                1,
+                0.9, // With 1, a message would be copied for ever.
                 "probability that a message is duplicated, and its copy again; not with FIFO channels");
         public static final Setting DELAY = new Setting(
                 "delay", 0, 10_000, "mean delay of a message; actual delays vary by 50% in both directions");

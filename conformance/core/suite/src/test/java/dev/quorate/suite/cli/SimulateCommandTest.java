@@ -156,6 +156,7 @@ class SimulateCommandTest {
         assertEnds(2, run("simulate", "craft"), "no Java code is bound to the spec \"craft\"");
         assertEnds(2, run("simulate", "raft", "--profile", "mayhem"), "there is no fault profile \"mayhem\"");
         assertEnds(2, run("simulate", "raft", "--set", "loss=2"), "expected a number from 0");
+        assertEnds(2, run("simulate", "raft", "--set", "duplication=1"), "expected a number from 0.0 to 0.9");
         assertEnds(2, run("simulate", "raft", "--set", "lost=0.1"), "there is no setting \"lost\"");
         assertEnds(2, run("simulate", "raft", "--set", "loss"), "expected NAME=NUMBER");
         assertEnds(2, run("simulate", "raft", "--reads", "tea"), "expected log, quorum, lease, behind-write");
