@@ -93,7 +93,7 @@ final class TraceSpec {
                             + ": a log is compared only with the steps of its spec; invariants, properties and constraints on states belong in a model");
         }
         try {
-            if (BY_HAND.matcher(configuration).find()) {
+            if (BY_HAND.matcher(ModelFile.code(configuration)).find()) {
                 return SpecEvaluator.read(module, file, library);
             }
             String header = "EXTENDS " + (Files.exists(module) ? name : spec) + ", TraceLog\n";

@@ -125,6 +125,19 @@ class ValidationTest {
     }
 
     @Test
+    void aCommentDoesNotMakeATraceSpecOneThatIsWrittenByHand() throws IOException {
+        String constants = Files.readString(Repository.ROOT.resolve("specs/replication/models/TraceAbd.cfg"));
+        Files.writeString(folder.resolve("TraceAbd.cfg"), "\\* This file needs no INIT.\n" + constants);
+        List<Path> library =
+                Stream.concat(Stream.of(folder), library().stream()).toList();
+
+        Validation validation =
+                Validation.of("abd", List.of(committed("abd")), library, TlcOptions.DEFAULT, text -> {});
+
+        assertEquals(Status.OK, validation.status(), () -> String.join("\n", validation.story()));
+    }
+
+    @Test
     void anEventWithoutAnActionIsRefused() throws IOException {
         String spec = Files.readString(Repository.ROOT.resolve("specs/replication/Abd.tla"));
         Files.writeString(folder.resolve("Abd.tla"), spec.replace(" \\/ Retry(n)", ""));
