@@ -159,6 +159,8 @@ final class Notation {
             return text;
         } else if (!type.isRecord()) {
             throw new BadInputException("a scenario cannot contain a " + type.getSimpleName());
+        } else if (Atom.class.isAssignableFrom(type) && text.equals(Codec.ABSENT)) {
+            throw new BadInputException("the name " + text + " is reserved; choose another one");
         }
         List<Jdk.Component> components = Jdk.components(type);
         String[] parts = Atom.class.isAssignableFrom(type) ? new String[] {text} : text.split(":", -1);

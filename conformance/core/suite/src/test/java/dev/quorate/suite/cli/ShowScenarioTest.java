@@ -55,6 +55,7 @@ class ShowScenarioTest {
             partition n1 | n1 n2             ! my.txt:4: expected partition NODE... | NODE..., with each node in one group
             cut n1 n1                        ! my.txt:4: a link has two different nodes, found n1 twice
             heal n1                          ! my.txt:4: expected heal
+            propose n1 None                  ! my.txt:4: the name None is reserved
             expect n1 log [1:a               ! my.txt:4: a bracket has no partner
             """)
     void aMistakeIsNamedWithItsLineAndWhatIsPossible(String line, String message) {
