@@ -91,7 +91,7 @@ final class PlayedCluster<S, E, M, G> {
         Reaction<S, E, M> reaction;
         try {
             reaction = cluster.reaction(choice);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
             throw new BadInputException(Code.thrown(e, cluster.world().protocol()), e);
         }
         if (choice.message().isEmpty()

@@ -7,7 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.core.NodeId;
+import dev.quorate.core.Protocol;
+import dev.quorate.core.Step;
+import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.scenario.ScenarioFile;
+import dev.quorate.raft.Event;
+import dev.quorate.raft.Message;
+import dev.quorate.raft.Node;
+import dev.quorate.raft.Raft;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -77,6 +86,26 @@ class ShowScenarioTest {
         ScenarioFile file = ScenarioFile.of("my.txt", text);
         String found = assertThrows(BadInputException.class, file::play).getMessage();
         assertTrue(found.contains(message.strip()), found);
+    }
+
+    @Test
+    void aFailedAssertionOfTheCodeIsNamedWithItsLine() {
+        Raft raft = new Raft(Set.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3")));
+        Protocol<Node, Event, Message> failing = new Protocol<>() {
+            @Override
+            public Node initial(NodeId node) {
+                return raft.initial(node);
+            }
+
+            @Override
+            public Step<Node, Message> step(Node state, Event event) {
+                throw new AssertionError("planted");
+            }
+        };
+        Binding<?, ?, ?> code = Binding.of("raft", Node.class, Event.class, Message.class, constants -> failing);
+        ScenarioFile file = ScenarioFile.of("my.txt", ELECTION);
+        BadInputException refusal = assertThrows(BadInputException.class, () -> file.play(code, property -> true));
+        assertTrue(refusal.getMessage().startsWith("my.txt:3: the code throws"), refusal::getMessage);
     }
 
     @Test
