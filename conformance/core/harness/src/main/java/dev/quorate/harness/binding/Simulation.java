@@ -37,8 +37,8 @@ public record Simulation<S, E, G>(
     /**
      * How a node returns whose disk is lost.
      *
-     * @param isOne whether a node does so in an event. Then it forgets what it has promised, and the properties of single
-     *     steps do not hold
+     * @param isOne whether an event is such a return. The node then forgets what it has promised, so the properties of
+     *     single steps are not checked
      */
     public record Replacement<S, E, G>(Predicate<E> isOne, ReplacementRule<S, E, G> rule) {
         private static <S, E, G> Replacement<S, E, G> never() {

@@ -7,7 +7,7 @@ import dev.quorate.histories.ObjectReport;
 import dev.quorate.histories.Verdict;
 import java.util.List;
 
-/** Tells the verdict on a history as all other checks tell theirs. */
+/** Converts the verdict on a history to the status and the failure that all other checks use. */
 public final class HistoryVerdicts {
     private HistoryVerdicts() {}
 

@@ -42,7 +42,7 @@ public final class ProtocolModel {
      * @throws AssertionError if the protocol does something else than the spec, or the spec violates a property
      */
     public ConformanceReport isFollowedBy(Binding<?, ?, ?> protocol) {
-        // The spec may use those in the folders beside its own.
+        // The spec may extend modules in the folders beside its own.
         Path own = Catalog.folderOf(model.module());
 
         Catalog around = new Catalog(own.getParent(), List.of(), Project.libraryInThisJvm(model.module(), List.of()));

@@ -132,7 +132,7 @@ public final class Profile {
     private final String name;
     private final Map<Setting, Double> values;
 
-    /** The values with which it got its name. */
+    /** The values of the named profile, before any {@link #changes}. */
     private final Map<Setting, Double> original;
 
     private Profile(String name, Map<Setting, Double> values, Map<Setting, Double> original) {

@@ -65,6 +65,7 @@ final class ProtocolComparison {
         for (Step step : spec.steps()) {
             long key = Events.key(step.before(), step.event());
             enabled.add(key);
+            // A type of event that only leads outside the bounds is not compared. It is reported as never reached.
             if (met.contains(Events.label(step.event()))) {
                 check(step, executions.computeIfAbsent(key, unknown -> executeFirst(step)));
             }

@@ -94,7 +94,7 @@ public final class StepChecker {
         return check(spec, new Findings(true));
     }
 
-    /** Whether the code does exactly what the spec does. */
+    /** Whether no step diverges. Unlike {@link ConformanceReport#conforms}, this ignores coverage. */
     public boolean conforms(SpecSteps spec) {
         return checkUntilFirst(spec).divergenceCount() == 0;
     }

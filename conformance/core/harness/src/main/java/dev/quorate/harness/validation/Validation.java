@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  *     ran out
  * @param files the log
  * @param lines the number of lines in the log, without the header
- * @param explained how many events from the start are a behaviour of the spec
- * @param nodes the number of nodes in the cluster; 0 if the log does not say
+ * @param explained how many lines from the start, including those with Init, are a behaviour of the spec
+ * @param nodes the number of nodes in the cluster; 0 if time or memory ran out
  * @param events the number of explained events for each action
  * @param story why the next event is not explained, as a {@link dev.quorate.checker.verdict.Failure}, or why there is
  *     no verdict; empty if all events are explained

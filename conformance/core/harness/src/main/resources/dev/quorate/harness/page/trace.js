@@ -12,7 +12,7 @@ class Trace {
     /** The variables that are functions of the nodes, if there is no variable `nodes`. */
     #local = [];
 
-    /** @param itf a trace in ITF; `#meta` may also have `name`, `violates`, `wrongAt` and `actions` */
+    /** @param itf a trace in ITF; `#meta` may also have `name`, `violates` and `wrongAt` */
     constructor(itf) {
         this.meta = itf["#meta"] ?? {};
         // The nodes matter most, and the network is drawn anyway.
