@@ -115,6 +115,26 @@ class RelayTest {
     }
 
     @Tag("long")
+    @Test
+    void everyInitialStateOfTheSpecIsCompared() throws IOException {
+        Path models = Files.createDirectories(folder.resolve("relay/models"));
+        Files.copy(SPECS.resolve("relay/MCRelay.tla"), folder.resolve("relay/MCRelay.tla"));
+        Files.writeString(
+                folder.resolve("relay/Relay.tla"),
+                Files.readString(SPECS.resolve("relay/Relay.tla"))
+                        .replace(
+                                "nodes = [n \\in Node |-> InitialNode]",
+                                "\\E k \\in 0..1 : nodes = [n \\in Node |-> [InitialNode EXCEPT !.number = k]]"));
+        Model model = ModelFile.read(Files.copy(cfg("plain"), models.resolve("plain.cfg")));
+
+        SpecSteps steps = new Checks(List.of(), TlcOptions.DEFAULT, folder)
+                .steps(model, SpecSteps.Kind.PROTOCOL, line -> {})
+                .steps()
+                .orElseThrow();
+        assertEquals(6, steps.initial().size(), "two states for each of three nodes");
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"small", "plain"})
     void theCodeConformsSaysTheEngineAndSoDoesTlc(String name) {

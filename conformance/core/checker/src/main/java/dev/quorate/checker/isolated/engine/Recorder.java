@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,7 @@ final class Recorder {
     private final Variable event;
     private final Object[] names;
     private final List<Entry> entries = new ArrayList<>();
+    private final Set<NodeState> starts = new LinkedHashSet<>();
 
     /** Each state of a node, in the order of the search, and the state in the graph where it occurred first. */
     private final Long2LongLinkedOpenHashMap states = new Long2LongLinkedOpenHashMap();
@@ -82,6 +84,13 @@ final class Recorder {
         throw new BadInputException("the spec has no variable \"" + name + "\"; `quorate conform` needs the variables"
                 + " nodes, network and event. To check code against any other spec, use"
                 + " Quorate.spec(...).isFollowedBy(...) in a JUnit test");
+    }
+
+    /** Called for each initial state within the model's constraints. */
+    void begin(int[] state) {
+        for (int i = 0; i < names.length; i++) {
+            starts.add(new NodeState(name(i), tree(nodes.table(), state[nodes.first() + i]), 0));
+        }
     }
 
     /** Called before the steps of a state are recorded. */
@@ -195,11 +204,7 @@ final class Recorder {
     }
 
     /** Everything that was recorded. */
-    SpecSteps steps(int[] initial) {
-        List<NodeState> starts = new ArrayList<>();
-        for (int i = 0; i < names.length; i++) {
-            starts.add(new NodeState(name(i), tree(nodes.table(), initial[nodes.first() + i]), 0));
-        }
+    SpecSteps steps() {
         List<NodeState> seen = new ArrayList<>();
         states.forEach((place, at) -> seen.add(new NodeState(name(place), stateAt(place), at)));
         ValueTable messages = network.table() instanceof SetTable sets ? sets.elements : heads;
@@ -209,7 +214,7 @@ final class Recorder {
             arriving.add(new Arrival(name(place), stateAt(place), tree(messages, (int) (key & (1 << 28) - 1)), at));
         });
         return new SpecSteps(
-                starts,
+                List.copyOf(starts),
                 entries.stream().map(this::step).toList(),
                 seen,
                 arriving,

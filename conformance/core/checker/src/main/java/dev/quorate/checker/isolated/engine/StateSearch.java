@@ -155,7 +155,7 @@ final class StateSearch {
     /** The local steps, if they were recorded. */
     Optional<SpecSteps> steps() {
         return graph.recorder() != null
-                ? Optional.of(graph.recorder().steps(layout.initial()))
+                ? Optional.of(graph.recorder().steps())
                 : Optional.ofNullable(graph.events()).map(EventRecorder::steps);
     }
 
@@ -193,6 +193,9 @@ final class StateSearch {
             expanders.get(0).begin(initial.elementAt(i), own.isPlain(), this::add);
             unseenFound.set(foundBefore, found.size(), own.isPlain());
             own.spent(1, 0, System.nanoTime() - start);
+        }
+        if (graph.recorder() != null) {
+            found.forEach(graph.recorder()::begin);
         }
     }
 
