@@ -196,6 +196,7 @@ public final class ResultCache {
         node.put("depth", outcome.result().depth());
         node.put("millis", outcome.result().time().toMillis());
         outcome.report().ifPresent(report -> node.set("conformance", Mappers.JSON.valueToTree(report)));
+        outcome.problems().forEach(node.putArray("notes")::add);
         outcome.result().details().printed().forEach(node.putArray("printed")::add);
         outcome.result().details().neverFired().ifPresent(names -> names.forEach(node.putArray("neverFired")::add));
         outcome.byTlc().ifPresent(why -> node.put("byTlc", why));
@@ -223,7 +224,9 @@ public final class ResultCache {
         Optional<String> byTlc = Optional.ofNullable(found.get("byTlc")).map(JsonNode::asText);
         List<String> printed = new ArrayList<>();
         found.path("printed").forEach(line -> printed.add(line.asText()));
-        return new ModelOutcome(model, result.withPrinted(printed), report, List.of(), Status.OK, byTlc)
+        List<String> notes =
+                found.path("notes").valueStream().map(JsonNode::asText).toList();
+        return new ModelOutcome(model, result.withPrinted(printed), report, notes, Status.OK, byTlc)
                 .checkedOn(found.path("date").asText());
     }
 }

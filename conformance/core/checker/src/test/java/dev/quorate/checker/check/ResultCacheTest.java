@@ -53,6 +53,15 @@ class ResultCacheTest {
     }
 
     @Test
+    void aCachedResultKeepsItsNotes() {
+        Checks plain = Repository.checks(TlcOptions.DEFAULT);
+        Model model = ModelFile.read(cfg);
+        ResultCache cache = new ResultCache(folder.resolve("checked"), true, plain);
+        cached(cache, model, () -> plain.check(model, line -> {}).withNote("a warning"));
+        assertEquals(List.of("a warning"), run(true).problems());
+    }
+
+    @Test
     void aChangedModelIsCheckedAgain() throws IOException {
         run(true);
         Files.writeString(folder.resolve("Counters.tla"), "\n\\* More.", StandardOpenOption.APPEND);
