@@ -1,9 +1,12 @@
 package dev.quorate.checker.check;
 
 import dev.quorate.checker.tlc.TlcMessages;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -54,7 +57,8 @@ final class Printout implements AutoCloseable {
         try {
             if (all == null) {
                 Files.createDirectories(file.toAbsolutePath().getParent());
-                all = Files.newBufferedWriter(file);
+                // Files' own writer would fail on half a surrogate pair, which SubSeq can cut from a string.
+                all = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8));
                 all.write(String.join("\n", first) + "\n" + String.join("\n", last) + "\n");
             }
             all.write(line + "\n");
