@@ -41,7 +41,7 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
     }
 
     static boolean hasBehaviours(Path configuration) {
-        return ModelFile.code(ModelFile.readText(configuration)).matches("(?s).*(SPECIFICATION|INIT).*");
+        return ModelFile.code(ModelFile.readText(configuration)).matches("(?s).*\\b(SPECIFICATION|INIT)\\b.*");
     }
 
     @Override
