@@ -84,7 +84,7 @@ public record Checks(
         return new Checks(named, tlc, output, engine, threads, mayGrow, searcher);
     }
 
-    /** The same checks for the specs of a project. Its library and properties give way to those of these checks. */
+    /** The same checks for the specs of a project. The library and properties of these checks take precedence. */
     public Checks in(Project project) {
         Project both = project.under(named, tlc.properties());
         return new Checks(

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** The road from any model to its verdict: search, name what is violated, judge, explain. */
+/** Checks one model: searches it, names the violated property, judges the result, and explains a failure. */
 record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String> progress) {
     private static final String LATE_CYCLES =
             "any liveness is checked after fixed numbers of states; a TLC from --tla2tools goes by the clock, and may find a cycle sooner";
@@ -130,7 +130,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
             return outcome;
         }
         failed.accept(outcome);
-        // No list has all that a newer TLC can evaluate.
+        // We cannot tell whether a newer TLC could evaluate this, so every error gets the hint.
         return result.verdict() == Verdict.ERROR
                         && checks.usesBundledTlc()
                         && !result.message().contains("--tla2tools")
@@ -202,7 +202,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         }
     }
 
-    /** Tells a violation or an error, and saves the trace to it. */
+    /** Describes a violation or an error, and saves the trace that leads to it. */
     private ModelOutcome withStory(ModelOutcome outcome) {
         TlcResult result = hasOwnFile() ? NamedSteps.of(outcome.result(), model, checks.library()) : outcome.result();
         Failure story = new Story(model, result).tell().repeat(criteria.repeatCommand(model));

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /** Finds the action and the arguments of each step of a counterexample, for specs that have no variable for it. */
 final class NamedSteps {
-    /** Naming a step lists all others of its state, which a simulation has avoided. It gets the time of the search plus this. */
+    /** Naming a step lists all steps of its state, which may be slow. Its limit is the search's time plus this. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private NamedSteps() {}

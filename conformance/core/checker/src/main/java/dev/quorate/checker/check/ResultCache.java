@@ -79,7 +79,7 @@ public final class ResultCache {
         return of(model, content, files, check);
     }
 
-    /** The same for a user's own model. Any change of Quorate's jars counts, because that is faster to find out. */
+    /** The same for a user's own model. It hashes Quorate's whole jars, which is faster than following classes. */
     public ModelOutcome ofPlain(Model model, Class<?> judge, Supplier<ModelOutcome> check) {
         // Another TLC may find modules and code that we do not know of.
         return isBundledTlc

@@ -77,7 +77,7 @@ record Story(Model model, TlcResult result) {
         }
     }
 
-    /** The names of some steps. The step with the number of states closes the loop. */
+    /** The names of some steps. The step after the last state closes the loop. */
     private List<String> steps(int from, int to) {
         return IntStream.range(from, to).mapToObj(this::step).toList();
     }

@@ -95,7 +95,7 @@ public interface BlockEngine extends AutoCloseable {
         }
     }
 
-    /** A variable has changed its shape, and with it the fingerprints. The message is one more of the facts. */
+    /** A variable has changed its shape, and with it the fingerprints. Add the message to the facts, and restart. */
     final class Restart extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

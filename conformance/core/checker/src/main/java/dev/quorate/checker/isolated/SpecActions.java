@@ -304,7 +304,7 @@ public final class SpecActions {
         return contexts(tool, quantifier, context, state, Integer.MAX_VALUE);
     }
 
-    /** The first of them, up to a number. */
+    /** The same, but at most {@code most} contexts. */
     public static List<Context> contexts(Tool tool, OpApplNode quantifier, Context context, TLCState state, int most) {
         List<Context> found = new ArrayList<>();
         IContextEnumerator each = tool.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear);

@@ -150,7 +150,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
     /**
      * TLC takes the first module of a name that it finds. So a model could check another spec than its own.
      *
-     * @param matters tests a file that an earlier one hides
+     * @param matters whether it is an error if this file is hidden by an earlier one
      * @throws BadInputException if two different modules have such a name
      */
     public void refuseEqualNames(Predicate<Path> matters) {

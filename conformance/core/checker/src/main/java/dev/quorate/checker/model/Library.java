@@ -115,7 +115,7 @@ public final class Library {
                     .map(name -> real.resolveSibling(name).normalize())
                     .toList();
         } catch (IOException | IllegalArgumentException e) {
-            // Java cannot use such a jar either. Whoever needs its files says so.
+            // Java cannot use such a jar either. The error is reported when its files are read.
             return List.of();
         }
     }

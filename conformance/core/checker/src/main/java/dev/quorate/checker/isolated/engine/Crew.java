@@ -56,7 +56,7 @@ final class Crew implements AutoCloseable {
         return isCompiling ? cores - 1 : cores;
     }
 
-    /** Does some work with each of the tools, at the same time. The first one is used on this thread. */
+    /** Applies the work to all elements in parallel. This thread takes the first element. */
     <T> void run(List<T> tools, Consumer<T> work) {
         List<Future<?>> others = new ArrayList<>();
         for (T tool : tools.subList(1, tools.size())) {

@@ -95,7 +95,7 @@ public final class Definitions {
                 .toList();
     }
 
-    /** Whether the last search has seen only a sample. TLC also draws the values of constant definitions that nobody uses. */
+    /** Whether the last search has used random values. Those that TLC draws for unused definitions do not count. */
     public static boolean wasRandom() {
         return Coverage.withRandomValues()
                 .filter(tool -> {

@@ -75,7 +75,7 @@ final class Economy {
         work += states + steps;
         if (nanos >= PERIOD_NANOS * 9 / 10) {
             if (!isPlainBetter && left > 0 && time > patience) {
-                // The plain way gets its trial at once. But each state may take so long, or the garbage collector.
+                // Try the plain way at once. Double the patience, because the spec or a GC pause may be the cause.
                 left = 1;
                 cost = 0;
                 patience *= 2;

@@ -289,7 +289,7 @@ final class ReadTracker {
         }
 
         private void takeNote() {
-            // If the twin is shown, TLC has probably just compared the two. Another time, it may need neither.
+            // If the twin is shown, TLC has probably just compared x' with x. A later evaluation may need neither.
             if (sourceIn == attempt && !twin().isShown()) {
                 revealing.add(source);
             }

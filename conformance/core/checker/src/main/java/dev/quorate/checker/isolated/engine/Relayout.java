@@ -1,6 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
-/** Ends a search whose layout has assumed too much about a variable. The next one knows better. */
+/** Ends a search whose layout does not fit a variable. The search restarts with a layout that respects the fact. */
 final class Relayout extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ final class Relayout extends RuntimeException {
         DOMAIN_CHANGES,
         /** The VIEW hides it, and a renaming changes its value. */
         RENAMED,
-        /** Its values have no parts that can be kept apart. */
+        /** Its values cannot be split into cells or elements. */
         OPAQUE
     }
 

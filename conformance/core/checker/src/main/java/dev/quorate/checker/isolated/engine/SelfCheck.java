@@ -29,7 +29,7 @@ import tlc2.tool.impl.Tool;
  * the whole search, and differ from run to run.
  */
 final class SelfCheck {
-    /** The share of the time for samples. The last sample may overdraw it, so it is below the promised 5 %. */
+    /** The share of the time for samples. The last sample may overdraw it. */
     static final double SAMPLES = 0.03;
 
     /** The share with which a sample is always due. */
@@ -38,7 +38,7 @@ final class SelfCheck {
     /** Reading the clock takes longer than most look-ups, so this many questions get the same answer. */
     private static final int PAUSE = 16;
 
-    /** A plain search takes no samples. If all were made up for, memos would seem slow at their next trial. */
+    /** Caps the unused time for samples. Catching up after a period without memos would make memos seem slow. */
     private static final long MOST_SAVED_NANOS = 5_000_000;
 
     private static final int MOST_SAMPLES = 1 << 14;

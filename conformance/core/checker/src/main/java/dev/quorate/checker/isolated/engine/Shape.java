@@ -44,7 +44,7 @@ sealed interface Shape {
      *
      * @param sample its value in some state, sorted
      * @param parts one for each argument or field
-     * @param otherwise what follows if the domain changes
+     * @param otherwise the trait that the {@link Relayout} reports if the domain changes
      */
     record Composite(Value sample, List<Shape> parts, String variable, Trait otherwise) implements Shape {
         @Override
