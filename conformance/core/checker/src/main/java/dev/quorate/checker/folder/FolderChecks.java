@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -169,7 +170,7 @@ public final class FolderChecks {
         Path file = relative(found.file());
         String spec = name.contains("/")
                 ? name.substring(0, name.lastIndexOf('/'))
-                : found.file().getParent().getFileName().toString();
+                : Objects.toString(found.file().getParent().getFileName(), "root");
         Path folder = found.file().getParent();
         if (!folders.computeIfAbsent(spec, first -> folder).equals(folder)) {
             // With equal names, one model's counterexample would replace the other's.
