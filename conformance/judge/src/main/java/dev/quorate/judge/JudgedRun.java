@@ -149,7 +149,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             if (host.adapter() != null) {
                 host.adapter().close();
             }
-        } catch (Exception | AssertionError | LinkageError e) {
+        } catch (Exception | Error e) {
             crash = crash.or(() -> Optional.of(new Crash(new Event(Verb.START, host.id(), 0), Verb.START.word(), e)));
         }
         subject.watchdog().end();
@@ -357,7 +357,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             facts = hosts.get(event.node() - 1).call(subject.factory(), event, clock);
         } catch (BadInputException e) {
             throw nonsense(e.getMessage());
-        } catch (Exception | AssertionError | LinkageError | VirtualMachineError e) {
+        } catch (Exception | Error e) {
             String name = event.letter() == null ? event.kind() : Letter.kindOf(ownText(event.letter()));
             crash = Optional.of(new Crash(event, name, e));
         } finally {

@@ -461,6 +461,20 @@ class JudgeTest {
         assertEquals(Status.BAD_INPUT, quick(throwing).replay(crash.file()).status());
     }
 
+    @Test
+    void anyErrorIsACrash() throws IOException {
+        Adapter.Factory unfinished = host -> new SmallRaft(host) {
+            @Override
+            public void propose(String command) {
+                // As Kotlin's TODO() does.
+                throw new Error("not implemented");
+            }
+        };
+        Replayed replayed = replay(unfinished, "propose n1 c1");
+        assertEquals(Status.BAD_INPUT, replayed.status());
+        assertMentions("not implemented", replayed.problems());
+    }
+
     private String refusal(Judge judge) {
         return assertThrows(BadInputException.class, judge::search).getMessage();
     }
