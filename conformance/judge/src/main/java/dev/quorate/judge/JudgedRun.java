@@ -150,7 +150,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
                 host.adapter().close();
             }
         } catch (Exception | Error e) {
-            crash = crash.or(() -> Optional.of(new Crash(new Event(Verb.START, host.id(), 0), Verb.START.word(), e)));
+            crash = crash.or(() -> Optional.of(new Crash(new Event(Verb.START, host.id(), 0), "close", e)));
         }
         subject.watchdog().end();
     }

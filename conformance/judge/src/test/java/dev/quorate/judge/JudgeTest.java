@@ -475,6 +475,17 @@ class JudgeTest {
         assertMentions("not implemented", replayed.problems());
     }
 
+    @Test
+    void aCrashAtTheEndOfARunNamesItsMethod() throws IOException {
+        Adapter.Factory leaking = host -> new SmallRaft(host) {
+            @Override
+            public void close() {
+                assertEquals(0, term, "cannot close");
+            }
+        };
+        assertMentions("n1, in \"close\"", replay(leaking, "timeout n1").problems());
+    }
+
     private String refusal(Judge judge) {
         return assertThrows(BadInputException.class, judge::search).getMessage();
     }
