@@ -104,7 +104,8 @@ public final class Program implements Adapter.Factory, AutoCloseable {
             throw new BadInputException(
                     "expected one line with \"id\": %s after \"%s\", not: %s".formatted(requests, verb, shown(line)));
         } else if (answer.hasNonNull("error")) {
-            throw new Pipe.Failure(answer.get("error").asText());
+            JsonNode error = answer.get("error");
+            throw new Pipe.Failure(error.isTextual() ? error.asText() : error.toString());
         }
         return answer;
     }

@@ -107,6 +107,12 @@ class ProgramTest {
     }
 
     @Test
+    void anErrorThatIsNotAStringIsShown() {
+        Judgement judgement = judge(1, shell("printf '{\"id\":%s,\"error\":{\"code\":7}}\\n' $id"));
+        assertTrue(judgement.crashes().get(0).example().what().endsWith("{\"code\":7}"), judgement.toString());
+    }
+
+    @Test
     void aProgramThatHangsIsEnded() throws Exception {
         Path pid = folder.resolve("pid");
         try (Program program = new Program(List.of(shell("sleep 600 & echo $! > '" + pid + "'; wait")), false)) {
