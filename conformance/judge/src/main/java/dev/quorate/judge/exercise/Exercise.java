@@ -110,8 +110,10 @@ public record Exercise(Path folder) {
         }
     }
 
+    /** Hidden files are not sources. Emacs, for example, locks a file with the dangling link {@code .#MyRaft.java}. */
     private static boolean isOwn(Path file) {
-        return file.toString().endsWith(".java") && !isGiven(file.getFileName().toString());
+        String name = file.getFileName().toString();
+        return name.endsWith(".java") && !name.startsWith(".") && !isGiven(name);
     }
 
     /** Whether the student has not written this file. */

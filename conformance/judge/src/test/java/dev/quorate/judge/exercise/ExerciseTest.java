@@ -68,6 +68,12 @@ class ExerciseTest {
     }
 
     @Test
+    void hiddenFilesAreNotCompiled() throws IOException {
+        Files.writeString(folder.resolve(".#MyRaft.java"), "student@laptop.4711");
+        assertPasses(Variant.PAPER, 2_000, ELECTIONS);
+    }
+
+    @Test
     void theCompilersMessagesAreShown() throws IOException {
         Files.writeString(
                 folder.resolve("MyRaft.java"),
