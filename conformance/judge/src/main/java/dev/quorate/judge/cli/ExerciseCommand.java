@@ -67,7 +67,8 @@ final class ExerciseCommand implements Callable<Integer> {
                 console.text(e.getMessage());
             }
             console.line("");
-            while (saved(exercise).equals(judged)) {
+            // Some editors save by moving the old file away, so it may be missing for a moment.
+            while (!Files.exists(exercise.submission()) || saved(exercise).equals(judged)) {
                 Thread.sleep(POLL_MILLIS);
             }
         }
