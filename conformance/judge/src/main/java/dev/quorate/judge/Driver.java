@@ -52,7 +52,7 @@ final class Driver {
     /** Whether all nodes tick together, as leases need. */
     final boolean hasOneClock;
 
-    /** The requests of this run, each as often as it weighs. */
+    /** The kinds of requests in this run. A kind with the weight n is listed n times. */
     private final List<Verb> requests = new ArrayList<>();
 
     /** Whether clients react at once to a new leader. See {@link #deliver}. */

@@ -56,7 +56,10 @@ final class Episodes {
     /** A node that hears nobody, although the others hear it; 0 for none. */
     private int deaf;
 
-    /** Whether voters must time out too. Some refuse while they believe in a leader; others then stand themselves. */
+    /**
+     * Whether an election lets the voters time out too. Some libraries refuse a vote until then (leader stickiness).
+     * In others, the voters would only become rival candidates.
+     */
     private boolean areVotersLoyal;
 
     Episodes(Driver driver) {

@@ -67,7 +67,7 @@ final class Examination {
 
     // Shrinking.
 
-    /** The shortest scenario with the same cause. With less than that, a rare bug would shrink to a simpler one. */
+    /** The shortest scenario with the same cause. If only the rule had to match, it could shrink to another bug. */
     Shown shrink(Noted noted, List<Scenario> scenarios) {
         Function<JudgedRun, Optional<Noted>> same = run -> causes(run).stream()
                 .filter(other -> other.cause().equals(noted.cause()))

@@ -38,7 +38,7 @@ final class Recovery {
     /** With more messages in transit, they multiply faster than they arrive, and waiting only fills the memory. */
     private static final int STORM = 3_000;
 
-    /** See {@link #isOverloaded}. */
+    /** The number of unapplied commands above which clients slow down; see {@link #isOverloaded}. */
     private static final int BACKLOG = 16;
 
     private final JudgedRun run;
@@ -58,7 +58,10 @@ final class Recovery {
 
     private final Set<Probe> probes = new HashSet<>();
 
-    /** Enough to go back through each log, and forward again. Without a limit, endless new terms or entries would stop the time. */
+    /**
+     * How many new probes may postpone a tick: enough to go back through each log, and forward again. Without a limit,
+     * a cluster that keeps making new terms or entries would hardly ever tick.
+     */
     private final int maxProbes;
 
     private int round;

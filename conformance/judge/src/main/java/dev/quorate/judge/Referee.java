@@ -78,7 +78,7 @@ final class Referee {
 
     private boolean mayHaveLost;
 
-    /** It is noted at the end of the step, whose later facts may show the cause. */
+    /** A success that breaks its rule. It is noted at the end of the step, whose later facts may show the cause. */
     private Optional<Breach> wrongSuccess = Optional.empty();
 
     /** The nodes that have applied a command since their last start. */
@@ -96,7 +96,7 @@ final class Referee {
     private int leaseAnswers;
     private int restores;
 
-    /** Without one, a restored state is only a state machine that has survived a restart. */
+    /** Whether any node has stored a snapshot. Before that, a restored state has only survived a restart. */
     private boolean hasSnapshot;
 
     /** The configurations that were committed, in order. */
@@ -459,7 +459,7 @@ final class Referee {
         return Objects.requireNonNullElse(applied().floorKey(announced.getOrDefault(latestTerm, 0L)), 0L);
     }
 
-    /** A commit index that a node has had since its start. A state machine may survive a restart, while that index does not. */
+    /** A lower bound of a node's commit index. After a restart it is 0, even if the state machine has survived. */
     long knownCommit(int node) {
         return NodeSet.has(applying, node) ? position(node) : 0;
     }

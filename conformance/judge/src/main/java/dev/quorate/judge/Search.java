@@ -118,7 +118,7 @@ final class Search {
     private final Set<Integer> sizes = new TreeSet<>();
     private final List<String> untested = new ArrayList<>();
 
-    /** Their effect does not show. So it must be enough that some run has asked for them. */
+    /** The features that no run has used yet, among those whose effect shows in no fact. */
     private final Set<Feature> unasked = EnumSet.of(Feature.RESTARTS, Feature.TRANSFERS);
 
     private boolean isExamining;
@@ -137,7 +137,7 @@ final class Search {
         examination = new Examination(subject, settings);
     }
 
-    /** A cluster that is busy without getting on can take minutes for one run. */
+    /** Shows progress within a run, which can take minutes if the cluster is in a livelock. */
     private void stepped(int steps) {
         if (steps > LONG_RUN) {
             progress.report(() -> String.format(

@@ -87,7 +87,7 @@ public final class LivingCluster<S, E, M> {
         S state;
         boolean isUp = true;
 
-        /** The term in which it has last timed out. A lonely node does so again and again, which is no news. */
+        /** The term in which it has last timed out. An isolated node does so repeatedly, which is shown once. */
         long timedOutIn = -1;
 
         Server(NodeId id) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * "Let it run": messages arrive and timers expire, until the cluster has dealt with what the reader has done to it.
- * Most clusters never fall silent, because leaders send heartbeats and lonely nodes time out for ever.
+ * Most clusters never fall silent, because leaders send heartbeats and isolated nodes time out for ever.
  */
 final class Run<S, E, M, G> {
     /** The longest wait for a timer, in microseconds. Zab's timers take 11 s to name the last of five servers. */

@@ -19,7 +19,7 @@ public interface Adapter {
         Adapter start(Host host) throws Exception;
     }
 
-    /** What the implementation can do, and what its network promises. The judge asks only once. */
+    /** What the implementation can do, and what its network promises. The judge asks before the first run. */
     default Traits traits() {
         return Traits.of(Traits.Delivery.DATAGRAMS, Traits.Feature.RESTARTS);
     }

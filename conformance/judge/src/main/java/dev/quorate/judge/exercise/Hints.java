@@ -217,7 +217,10 @@ final class Hints {
                 Math.min(m.leaderCommit(), s.commitIndex()));
     }
 
-    /** The messages that only one side has sent, and about which the paper leaves no choice. Refusals and repeated requests for votes are free. */
+    /**
+     * The messages that are not among the others, and about which the paper leaves no choice. It does not prescribe
+     * refusals, or repeated requests for votes.
+     */
     private static List<String> binding(Event event, Collection<Message> messages, Collection<Message> others) {
         return messages.stream()
                 .filter(message -> !others.contains(message) && !message.to().equals(event.node()))

@@ -150,7 +150,7 @@ final class RaftMonitor implements Monitor {
         }
     }
 
-    /** A follower is not to blame if it believes its leader. */
+    /** Blames the leader for a wrong {@code prevLogTerm}, and not the follower that acts on it. */
     private void checkPrevious(Leader leader, AppendEntries m) {
         long index = m.prevLogIndex();
         if (m.prevLogTerm() > 0
