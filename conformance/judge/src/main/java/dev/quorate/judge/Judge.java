@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -197,12 +198,7 @@ public final class Judge {
         };
         Subject unknown =
                 new Subject(asking, Traits.of(Traits.Delivery.DATAGRAMS).withDesign(Traits.Design.values()), watchdog);
-        new JudgedRun(unknown, new Setup(Traits.MIN_NODES, Traits.MIN_NODES, 0))
-                .play(run -> {})
-                .crash()
-                .ifPresent(crash -> {
-                    throw new BadInputException("The adapter does not start: " + crash, crash.thrown());
-                });
+        startSmallestCluster(unknown);
         Traits declared = answer.get();
         if (declared == null) {
             throw new BadInputException("The adapter makes no sense: its traits are null");
@@ -214,5 +210,19 @@ public final class Judge {
                 .toArray(Feature[]::new);
         return new Traits(
                 declared.delivery(), Set.of(used), sizes.isEmpty() ? declared.sizes() : sizes, declared.design());
+    }
+
+    /** The sizes that an adapter allows are not known before one of its nodes has started. */
+    private static void startSmallestCluster(Subject subject) {
+        Optional<JudgedRun.Crash> first = Optional.empty();
+        for (int size = Traits.MIN_NODES; size <= Traits.MAX_NODES; size++) {
+            Optional<JudgedRun.Crash> crash =
+                    new JudgedRun(subject, new Setup(size, size, 0)).play(run -> {}).crash();
+            if (crash.isEmpty()) {
+                return;
+            }
+            first = first.or(() -> crash);
+        }
+        throw new BadInputException("The adapter does not start: " + first.orElseThrow(), first.orElseThrow().thrown());
     }
 }

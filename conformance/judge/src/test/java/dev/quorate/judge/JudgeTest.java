@@ -462,6 +462,20 @@ class JudgeTest {
     }
 
     @Test
+    void anAdapterNeedNotStartInASizeThatItDoesNotAllow() {
+        Adapter.Factory onlyFive = host -> {
+            assertEquals(5, host.nodes());
+            return new SmallRaft(host) {
+                @Override
+                public Traits traits() {
+                    return super.traits().withSizes(5);
+                }
+            };
+        };
+        assertEquals(Status.OK, quick(onlyFive).search().status());
+    }
+
+    @Test
     void anyErrorIsACrash() throws IOException {
         Adapter.Factory unfinished = host -> new SmallRaft(host) {
             @Override
