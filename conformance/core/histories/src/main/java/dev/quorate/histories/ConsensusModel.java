@@ -37,7 +37,11 @@ final class ConsensusModel implements ObjectModel<Datum> {
             return Effect.changes(before -> Optional.of(before.equals(Datum.nil()) ? own : before));
         }
         Datum chosen = operation.result();
-        return chosen.equals(own) ? Effect.changes(before -> chooses(before, own)) : Effect.sees(chosen);
+        if (chosen.equals(own)) {
+            return Effect.changes(before -> chooses(before, own));
+        }
+        // Nil is the state before the decision, and every proposal returns after it.
+        return chosen.equals(Datum.nil()) ? Effect.sees(state -> false) : Effect.sees(chosen);
     }
 
     private static Optional<Datum> chooses(Datum before, Datum own) {

@@ -66,6 +66,12 @@ class CheckerTest {
     }
 
     @Test
+    void aProposalCannotReturnWithoutADecision() {
+        history.invoke(0, "propose", 1).ok(0, nil());
+        assertEquals(Verdict.NO, verdict());
+    }
+
+    @Test
     void theProposalOfAClientThatTimedOutMayWin() {
         history.invoke(0, "propose", 1).info(0).invoke(1, "propose", 2).ok(1, 1);
         assertEquals(Verdict.YES, verdict());
