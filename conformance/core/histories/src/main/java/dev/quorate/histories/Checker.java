@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param consistency the consistency model to check
  * @param limits the time and memory that a search may use
  * @param failedCasCompared whether a failed compare-and-set proves that the value was a different one. If false, it may
- *     have failed for any reason, and is ignored.
+ *     have failed for any reason, and is ignored. The check for sequential consistency always ignores it.
  * @param initial the value with which each object starts; if empty, the model's own
  */
 public record Checker(

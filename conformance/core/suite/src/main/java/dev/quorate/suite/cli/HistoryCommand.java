@@ -239,6 +239,9 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     }
 
     private Checker checker() {
+        if (failedCasCompared && consistency != Consistency.LINEARIZABLE) {
+            throw new BadInputException("--failed-cas-compared has no effect with --consistency " + consistency);
+        }
         return new Checker(
                 Optional.ofNullable(model).map(HistoryCommand::model),
                 consistency,

@@ -80,6 +80,12 @@ class HistoryCommandTest {
     }
 
     @Test
+    void theSequentialCheckDoesNotPretendToCheckFailedComparisons() {
+        Run run = run("--consistency", "sequential", "--failed-cas-compared", right.toString());
+        assertEnds(2, run, "--failed-cas-compared has no effect");
+    }
+
+    @Test
     void aSearchThatReachesItsLimitIsUndecided() throws IOException {
         // The read can never return 77. But each cas may follow a write, so there are many orders to try.
         List<String> calls = new ArrayList<>();
