@@ -66,7 +66,7 @@ final class OracleTiming implements Timing<Node, Event> {
         List<NodeId> ranking = new ArrayList<>(candidates);
         ranking.sort(Comparator.comparing(n -> histories.getOrDefault(n, End.NONE), Comparator.reverseOrder()));
         for (int i = 0; i < ranking.size(); i++) {
-            timers.start(ORACLE + candidates.indexOf(ranking.get(i)), 0, ORACLE_MAX << (2 * i));
+            timers.start(ORACLE + candidates.indexOf(ranking.get(i)), 0, ORACLE_MAX << Math.min(2 * i, 32));
         }
     }
 

@@ -44,7 +44,7 @@ final class TextbookTiming implements Timing<Node, Event> {
     private void elect(Timers timers) {
         timers.stop(TIMEOUT);
         for (int i = 0; i < nodes.size(); i++) {
-            timers.start(ELECTIONS + i, 0, ELECTION_MAX << (2 * i));
+            timers.start(ELECTIONS + i, 0, ELECTION_MAX << Math.min(2 * i, 32));
         }
     }
 
