@@ -74,6 +74,12 @@ class HistoryInBrowserTest {
         assertTrue(elements < 1_000, elements + " elements");
     }
 
+    @Test
+    void aHistoryMayHaveMoreOperationsThanAFunctionHasArguments() throws IOException {
+        open(stale(150_000));
+        assertTrue(text("verdict").startsWith("150,001 operations"), text("verdict"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
     void everyoneCanUseThePage(String scheme) throws IOException {
