@@ -138,7 +138,10 @@ public record Checker(
 
         private void finish() {
             Optional<String> limit = verdict == Verdict.UNKNOWN ? Optional.of(budget.exceeded()) : Optional.empty();
-            budget.giveBack(search.configurations());
+            // An undecided object keeps its share, so that the reports of the others still name the limit.
+            if (verdict != Verdict.UNKNOWN) {
+                budget.giveBack(search.configurations());
+            }
             List<RecordedOperation> order = search.order();
             Optional<Finding> finding = Optional.empty();
             if (verdict != Verdict.YES) {

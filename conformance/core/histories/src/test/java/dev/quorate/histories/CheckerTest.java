@@ -308,6 +308,20 @@ class CheckerTest {
         assertTrue(finding.placed() > 0);
     }
 
+    @Test
+    void eachUndecidedObjectNamesTheLimit() {
+        for (int i = 0; i < 800; i++) {
+            history.invoke(0, "write", i % 8, i).ok(0, i);
+        }
+        SearchLimits few = new SearchLimits(Duration.ofMinutes(1), 50);
+        HistoryReport report = new Checker(Optional.empty(), Consistency.LINEARIZABLE, few, false, Optional.empty())
+                .check(history.build());
+        for (ObjectReport object : report.objects()) {
+            String reason = object.finding().orElseThrow().story().get(0);
+            assertTrue(reason.startsWith("the search reached the limit of 50 config"), reason);
+        }
+    }
+
     /** The search looks at the clock only once in 1,024 steps. */
     @Test
     void aSearchWithoutTimeIsUndecided() {
