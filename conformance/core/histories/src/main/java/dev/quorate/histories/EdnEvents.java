@@ -80,6 +80,8 @@ final class EdnEvents {
                                     : "found invalid EDN: " + Events.shortened(e.getMessage())));
         } catch (NumberFormatException e) {
             throw events.wrong(line, "expected an EDN map, found an invalid number: " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw events.wrong(line, "expected an EDN map, found invalid EDN: " + Events.shortened(e.getMessage()));
         }
     }
 

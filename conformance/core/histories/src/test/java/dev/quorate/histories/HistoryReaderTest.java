@@ -197,6 +197,7 @@ class HistoryReaderTest {
         assertRefused("[" + EDN, "h:9: expected ] to end the list of line 1, found the end");
         assertRefused("[]" + EDN, "expected the end of the file after the list");
         assertRefused(EDN + "{:process 2, :type}", "h:9: expected an EDN map");
+        assertRefused(EDN + "{:id #uuid \"x\"}", "h:9: expected an EDN map, found invalid EDN");
         assertRefused(EDN + "(1 2)", "h:9: expected an EDN map such as");
         assertRefused("{:type :invoke, :f :read}", "h:1: expected :process");
         assertRefused("{:process 0, :type \"invoke\", :f :read}", "h:1: :type: expected a keyword");
