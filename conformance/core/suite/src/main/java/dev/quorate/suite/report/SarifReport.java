@@ -80,7 +80,7 @@ final class SarifReport {
             Path home = run.home().toAbsolutePath().normalize();
             Path absolute = found.file().toAbsolutePath().normalize();
             if (absolute.startsWith(home)) {
-                artifact.put("uri", home.relativize(absolute).toString().replace('\\', '/'));
+                artifact.put("uri", home.toUri().relativize(absolute.toUri()).toString());
                 artifact.put("uriBaseId", "SRCROOT");
             } else {
                 artifact.put("uri", absolute.toUri().toString());
