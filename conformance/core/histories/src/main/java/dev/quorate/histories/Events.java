@@ -29,7 +29,7 @@ final class Events {
         return type.equals("invoke") || type.equals("ok");
     }
 
-    /** Whether an event makes no sense without a value. If that field has another name, all values would be nil. */
+    /** Whether an event must have a value. This catches files that call the field something else. */
     static boolean needsValue(String type, String function) {
         return type.equals("invoke") && OF_CLIENTS.contains(function) && !WITHOUT_ARGUMENT.contains(function);
     }

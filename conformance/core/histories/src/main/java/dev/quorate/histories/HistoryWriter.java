@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes events as JSON lines, as they happen. It does not check them; {@link History.Builder} does. Not thread-safe.
+ * Writes events as JSON lines, one at a time. The output is buffered, so it is complete only after {@link #close}. It
+ * does not check the events; {@link History.Builder} does. Not thread-safe.
  */
 public final class HistoryWriter implements AutoCloseable {
     private final JsonGenerator json;

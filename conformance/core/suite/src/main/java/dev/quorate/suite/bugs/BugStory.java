@@ -48,7 +48,7 @@ public final class BugStory {
         this.home = home;
     }
 
-    /** Runs the cheapest layer that shows the code at fault, and returns the story. */
+    /** Runs the layer that shows the faulty code most clearly, and returns the story. */
     public List<String> tell() {
         line("%s: %s", bug.name(), bug.about().value());
         List<BugReport> reports = BugReport.of(bug);

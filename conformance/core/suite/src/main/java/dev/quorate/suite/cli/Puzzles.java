@@ -20,7 +20,7 @@ final class Puzzles {
         return home.traces().root().resolve("puzzles");
     }
 
-    /** The file with this path, or else the committed puzzle with this name; empty if it is no puzzle. */
+    /** The file with this path, or else the committed puzzle with this name; empty if it is not a puzzle. */
     static Optional<Path> file(String name, Home home) {
         return Stream.of(Path.of(name), folder(home).resolve(name + SUFFIX))
                 .filter(Files::isRegularFile)

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The timer of a proposer. It begins a ballot when a client asks, and then tries again after random times until it has
- * learned a value. So of two proposers, one is alone for long enough ("Paxos Made Simple", section 2.4).
+ * learned a value. The random times prevent duelling proposers ("Paxos Made Simple", section 2.4).
  */
 final class BasicPaxosTiming implements Timing<Node, Event> {
     private static final int TRY = 0;

@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * The timers of a coordinator. It begins a fast ballot at a random time after the start, so that clients find one. When
- * a client has asked, it begins classic ballots after random times until it has learned a value. So of two
- * coordinators, one is alone for long enough ("Fast Paxos", sections 2.3 and 3.3).
+ * a client has asked, it begins classic ballots after random times until it has learned a value. The random times
+ * prevent duelling coordinators ("Fast Paxos", sections 2.3 and 3.3).
  */
 final class FastPaxosTiming implements Timing<Node, Event> {
     private static final int FAST = 0;

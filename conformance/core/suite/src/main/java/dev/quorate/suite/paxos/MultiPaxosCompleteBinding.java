@@ -49,7 +49,7 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
         return command -> large.contains(command) ? (window + 2) / 3 : window;
     }
 
-    /** That each slot up to the commit index has a command is a property, so a hole is an entry here. */
+    /** A hole becomes the command "None". So a hole below the commit index violates a property, and does not throw. */
     private static LogView<Node, Command> log(long origin) {
         // A node with a new disk begins at slot 0 again.
         ToLongFunction<Node> skipped = s -> Math.min(origin, s.snapshot().lastIndex());
@@ -117,7 +117,7 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
                         states.stream().mapToLong(Node::commitIndex).distinct().count() == 1);
     }
 
-    /** The others can only do without a node if they vote. The spec's KnowsBallots. */
+    /** A node loses its disk only if two or more others exist, and none is recovering. The spec's KnowsBallots. */
     private static Optional<Event> replacement(MultiPaxosReplicatedLog paxos, NodeId node, List<Node> others) {
         return others.size() < 2 || others.stream().anyMatch(Node::recovering)
                 ? Optional.empty()

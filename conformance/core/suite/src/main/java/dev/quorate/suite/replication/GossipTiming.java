@@ -18,7 +18,7 @@ final class GossipTiming implements Timing<Node, Event> {
     private final List<NodeId> nodes;
     private final Set<Exchange> exchanges;
 
-    /** Timers for these nodes, which use these exchanges in turn. */
+    /** Timers for these nodes, which begin all these exchanges whenever a timer ends. */
     GossipTiming(List<NodeId> nodes, Set<Exchange> exchanges) {
         this.nodes = nodes;
         this.exchanges = exchanges;

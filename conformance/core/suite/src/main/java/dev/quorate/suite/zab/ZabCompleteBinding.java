@@ -50,7 +50,7 @@ public final class ZabCompleteBinding extends Binding<Node, Event, Message> {
     };
 
     public ZabCompleteBinding() {
-        // Small, so that simulated followers need several batches.
+        // The default of MaxBatch is small, so that simulated followers need several batches.
         super(
                 "zab-complete",
                 Node.class,
@@ -158,7 +158,7 @@ public final class ZabCompleteBinding extends Binding<Node, Event, Message> {
                                         > before.history().length());
     }
 
-    /** Another server can only do without this one if it has its own history. The spec's KnowsEpochs. */
+    /** A server loses its disk only if two or more others exist, and none is recovering. The spec's KnowsEpochs. */
     private static Optional<Event> replacement(NodeId node, List<Node> others) {
         return others.size() < 2 || others.stream().anyMatch(Node::replaced)
                 ? Optional.empty()
