@@ -1,6 +1,9 @@
 package dev.quorate.conformance.server.replicas;
 
+import dev.quorate.checker.verdict.Failure;
 import dev.quorate.core.NodeId;
+import dev.quorate.harness.binding.Code;
+import dev.quorate.harness.simulation.Violation;
 import dev.quorate.server.admin.MemberChanges;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
@@ -8,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /** Founds a cluster, and changes its servers. It runs the code of {@code quorate admin}, in virtual time. */
 final class SimulatedOperator implements MemberChanges.Cluster {
@@ -110,7 +114,7 @@ final class SimulatedOperator implements MemberChanges.Cluster {
         return cluster.leader()
                 .flatMap(SimulatedServer::life)
                 .filter(life -> life.process.isRunning())
-                .flatMap(life -> life.ask(request))
+                .flatMap(life -> runServers(() -> life.ask(request)))
                 .filter(expected::isInstance)
                 .map(expected::cast);
     }
@@ -120,6 +124,15 @@ final class SimulatedOperator implements MemberChanges.Cluster {
         if (cluster.environment.now() > deadline) {
             throw cluster.stuck("Liveness", "one minute after the last fault, a change of the servers has not ended");
         }
-        cluster.environment.await(() -> false, millis * 1000);
+        runServers(() -> cluster.environment.await(() -> false, millis * 1000));
+    }
+
+    /** {@link MemberChanges} refuses a command with an IllegalArgumentException. One from a server is a bug. */
+    private <T> T runServers(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (IllegalArgumentException e) {
+            throw new Violation("NoInternalError", Failure.of(Code.thrown(e, this)));
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.conformance.server.replicas;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
@@ -11,8 +12,11 @@ import dev.quorate.conformance.server.replicas.ClusterSimulation.Options;
 import dev.quorate.conformance.server.replicas.ClusterSimulation.Result;
 import dev.quorate.conformance.server.tracing.TracedProtocol;
 import dev.quorate.core.NodeId;
+import dev.quorate.harness.simulation.Environment;
 import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
+import dev.quorate.harness.simulation.Statistics;
+import dev.quorate.harness.simulation.Violation;
 import dev.quorate.harness.validation.Validation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -191,5 +196,19 @@ class ClusterSimulationTest {
             Result result = run("raft", ServerProfiles.SWARM.with(ServerSettings.RESIZE, 1), seed);
             assertTrue(result.statistics().of("servers removed") > 0, "seed " + seed);
         }
+    }
+
+    @Test
+    void anOperatorDoesNotTakeTheExceptionOfAServerForARefusal() {
+        Environment environment = new Environment(ServerProfiles.CALM, new Statistics());
+        SimulatedCluster cluster = new SimulatedCluster(
+                new TracedProtocol("raft", NODES, Optional.empty()), environment, new SplittableRandom(1));
+        // By then, the operator is in the middle of its command.
+        environment.agenda.in(Environment.SECOND, () -> {
+            throw new IllegalArgumentException("planted");
+        });
+        SimulatedOperator operator = new SimulatedOperator(cluster, 2 * Environment.SECOND);
+        Violation found = assertThrows(Violation.class, () -> operator.replace(cluster.servers.get(0)));
+        assertTrue(found.getMessage().contains("planted"), found.getMessage());
     }
 }
