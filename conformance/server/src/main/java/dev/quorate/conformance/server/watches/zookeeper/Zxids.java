@@ -7,6 +7,7 @@ import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Answer.Answers;
 import dev.quorate.zookeeper.Answer.Data;
 import dev.quorate.zookeeper.Answer.Failed;
+import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Operation.Create;
 import dev.quorate.zookeeper.Operation.Multi;
@@ -31,7 +32,9 @@ final class Zxids {
             int line = i + 1;
             if (history.get(i) instanceof Replied it) {
                 boolean writes = it.request().writes() && !isFailure(it.answer());
-                boolean latest = writes || it.request() instanceof Request.Sync;
+                // A write that fails must see the latest state, too. Only a malformed one fails in any state.
+                boolean isMalformed = it.answer().equals(new Failed(ErrorCode.BAD_ARGUMENTS));
+                boolean latest = (it.request().writes() && !isMalformed) || it.request() instanceof Request.Sync;
                 placed.add(new PlacedRequest<>(
                         line, it.start(), it.end(), it.zxid(), it.request(), Optional.of(it.answer()), writes, latest));
             } else if (history.get(i) instanceof Unanswered it && it.request() instanceof Request.Write write) {

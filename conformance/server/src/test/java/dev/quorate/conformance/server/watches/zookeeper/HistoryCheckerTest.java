@@ -8,6 +8,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Answer.Deleted;
 import dev.quorate.zookeeper.Change.Kind;
+import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Operation.Delete;
 import java.io.IOException;
@@ -148,5 +149,15 @@ class HistoryCheckerTest {
         assertEquals(recording.history, Observation.FILE.read(file));
         Files.writeString(file, "{}\n");
         assertThrows(BadInputException.class, () -> Observation.FILE.read(file));
+    }
+
+    @Test
+    void aWriteMustNotFailBecauseOfAnOldState() {
+        Request write = new Request.Write(Recording.set("/b", "third"));
+        recording.reply(2, write, created, new Answer.Failed(ErrorCode.NO_NODE));
+        assertEquals(List.of(), recording.problems());
+        recording.write(1, Recording.create("/b", "second"));
+        recording.reply(2, write, created, new Answer.Failed(ErrorCode.NO_NODE));
+        assertEquals(List.of(5), recording.problems());
     }
 }
