@@ -60,8 +60,12 @@ final class TreeWatch {
                     .filter(change -> covers(change.path()))
                     .toList());
         }
-        boolean expected = open.removeIf(
-                change -> change.kind() == event.kind() && change.path().equals(event.path()));
+        // A transaction may change a znode twice. Each event reports one change.
+        boolean expected = open.stream()
+                .filter(change -> change.kind() == event.kind() && change.path().equals(event.path()))
+                .findFirst()
+                .map(open::remove)
+                .isPresent();
         return problem.or(() -> expected ? Optional.empty() : Optional.of("there is no such change, or no second one"));
     }
 

@@ -160,4 +160,18 @@ class HistoryCheckerTest {
         recording.reply(2, write, created, new Answer.Failed(ErrorCode.NO_NODE));
         assertEquals(List.of(5), recording.problems());
     }
+
+    @Test
+    void aRecursiveWatchReportsEachChangeOfATransaction() {
+        recording.reply(1, new Request.WatchTree("/a"), created, new Answer.Checked());
+        Operation twice = new Operation.Multi(List.of(Recording.set("/a", "second"), Recording.set("/a", "third")));
+        long both = recording.write(2, twice);
+        recording.history.remove(1); // Session 2 has no watch in this test.
+        recording.event(1, Kind.DATA_CHANGED, "/a", both);
+        recording.event(1, Kind.DATA_CHANGED, "/a", both);
+        recording.exists(1, "/b", both);
+        assertEquals(List.of(), recording.problems());
+        recording.history.remove(3);
+        assertEquals(List.of(5), recording.problems());
+    }
 }
