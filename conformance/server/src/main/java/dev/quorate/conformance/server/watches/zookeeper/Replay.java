@@ -47,7 +47,9 @@ final class Replay implements NumberedOrder.Model<Request, Answer> {
 
     @Override
     public void advance(long zxid, Optional<PlacedRequest<Request, Answer>> writer) {
-        if (writer.isPresent()) {
+        if (writer.isPresent() && zxid <= INITIAL) {
+            order.disagrees(writer.get(), "no change", "it has changed the tree");
+        } else if (writer.isPresent()) {
             Applied applied = apply(writer.get());
             state = applied.state();
             applied.outcome().changes().forEach(change -> changes.add(zxid, change));

@@ -174,4 +174,12 @@ class HistoryCheckerTest {
         recording.history.remove(3);
         assertEquals(List.of(5), recording.problems());
     }
+
+    @Test
+    void aWriteWithTheZxidOfTheInitialStateIsFound() {
+        recording.history.clear();
+        Request write = new Request.Write(Recording.create("/b", "second"));
+        recording.reply(1, write, 0, new Answer.Created("/b", Stats.NONE));
+        assertEquals(List.of(1), recording.problems());
+    }
 }
