@@ -2,6 +2,7 @@ package dev.quorate.conformance.server.watches;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +31,11 @@ public final class HistoryFile<T> {
     /** @param parts the sealed interfaces that observations contain */
     public HistoryFile(Class<T> observation, Class<?>... parts) {
         this.observation = observation;
-        JsonMapper.Builder builder =
-                JsonMapper.builder().addModule(new Jdk8Module()).disable(MapperFeature.AUTO_DETECT_IS_GETTERS);
+        JsonMapper.Builder builder = JsonMapper.builder()
+                .addModule(new Jdk8Module())
+                .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
         for (Class<?> type :
                 Stream.concat(Stream.of(observation), Stream.of(parts)).toList()) {
             builder.addMixIn(type, Typed.class).registerSubtypes(type.getPermittedSubclasses());
@@ -55,10 +60,12 @@ public final class HistoryFile<T> {
     public List<T> read(Path file) throws IOException {
         List<T> history = new ArrayList<>();
         for (String line : Files.readAllLines(file)) {
+            String place = file + ":" + (history.size() + 1) + ": ";
             try {
-                history.add(json.readValue(line, observation));
+                history.add(Optional.ofNullable(json.readValue(line, observation))
+                        .orElseThrow(() -> new BadInputException(place + "expected an observation, found null")));
             } catch (JsonProcessingException e) {
-                throw new BadInputException(file + ":" + (history.size() + 1) + ": " + e.getOriginalMessage());
+                throw new BadInputException(place + e.getOriginalMessage());
             }
         }
         if (history.isEmpty()) {

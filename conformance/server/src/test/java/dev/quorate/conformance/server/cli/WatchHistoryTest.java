@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The histories in the resources were recorded with real servers. */
 class WatchHistoryTest {
@@ -38,5 +40,25 @@ class WatchHistoryTest {
     void anOptionWithoutEffectIsRefused() {
         Run.of("history", "--model", "etcd", "--initial", "0", "pom.xml")
                 .assertEnds(2, "--initial has no effect with --model etcd");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "null",
+                "{'type':'Unanswered','start':1}",
+                "{'type':'Ended','watch':1} {'type':'Ended','watch':2}",
+                "{'type':'Reported','watch':1,'time':1,'revision':1,'events':[]}"
+            })
+    void aMalformedLineIsRefused(String line, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("bad.jsonl"), line.replace('\'', '"'));
+        Run.of("history", "--model", "etcd", file.toString()).assertEnds(2, "1: ");
+    }
+
+    @Test
+    void aReplyWithoutItsTimesIsRefused(@TempDir Path folder) throws IOException {
+        String recorded = Files.readString(Path.of(RECORDED + "zookeeper.jsonl"));
+        Path file = Files.writeString(folder.resolve("bad.jsonl"), recorded.replaceAll("\"(start|end)\":\\d+,", ""));
+        Run.of("history", "--model", "zookeeper", file.toString()).assertEnds(2, "start");
     }
 }

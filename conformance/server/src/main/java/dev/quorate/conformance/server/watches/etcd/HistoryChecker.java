@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.watches.etcd;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.conformance.server.watches.NumberedOrder;
 import dev.quorate.conformance.server.watches.PlacedRequest;
 import dev.quorate.conformance.server.watches.Problem;
@@ -48,6 +49,9 @@ public final class HistoryChecker {
             } else if (history.get(i) instanceof Ended ended) {
                 openAtLine.remove(ended.watch());
             } else if (history.get(i) instanceof Reported reported) {
+                if (!watches.containsKey(reported.watch())) {
+                    throw new BadInputException("line " + line + ": watch " + reported.watch() + " has not begun");
+                }
                 watches.get(reported.watch())
                         .add(reported)
                         .ifPresent(text -> order.add(new Problem(line, reported + ", but " + text)));

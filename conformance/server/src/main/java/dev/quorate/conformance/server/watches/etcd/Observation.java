@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.watches.etcd;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.quorate.conformance.server.watches.HistoryFile;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
@@ -22,7 +23,12 @@ public sealed interface Observation {
      * @param end when the reply arrived
      * @param serializable whether the server may answer from an older state
      */
-    record Replied(long start, long end, Operation request, boolean serializable, Answer answer)
+    record Replied(
+            @JsonProperty(required = true) long start,
+            @JsonProperty(required = true) long end,
+            Operation request,
+            boolean serializable,
+            Answer answer)
             implements Observation {}
 
     /** There was no reply. The request may have taken effect. */

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.watches.zookeeper;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.quorate.conformance.server.watches.HistoryFile;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change.Kind;
@@ -23,7 +24,13 @@ public sealed interface Observation {
      * @param end when the reply arrived
      * @param zxid the state that the server answered from
      */
-    record Replied(long session, long start, long end, Request request, long zxid, Answer answer)
+    record Replied(
+            long session,
+            @JsonProperty(required = true) long start,
+            @JsonProperty(required = true) long end,
+            Request request,
+            long zxid,
+            Answer answer)
             implements Observation {
         public Replied {
             if (zxid < 0) {
