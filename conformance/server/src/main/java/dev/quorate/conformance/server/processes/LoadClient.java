@@ -111,6 +111,13 @@ final class LoadClient implements AutoCloseable {
                 EtcdClient.await(client.compareAndSet(cas.key(), cas.expected(), cas.value())), Optional.empty());
     }
 
+    /** Writes a new key, after all clients have ended. Returns false if that takes too long. */
+    static boolean writeOnce(Processes cluster, ClientHistory history, Duration timeout) {
+        try (LoadClient client = new LoadClient(0, cluster, new SplittableRandom(0), history)) {
+            return Await.within(timeout, () -> client.send(new Put("last", "0")));
+        }
+    }
+
     /** Reads all keys of a history once, after all clients have ended. Returns false if that takes too long. */
     static boolean readAll(Processes cluster, ClientHistory history, Duration timeout) {
         Deque<String> unread = new ArrayDeque<>(history.keys());

@@ -264,6 +264,10 @@ public final class Torture {
         load.stop(LoadClient.TIMEOUT.multipliedBy(2))
                 .failure()
                 .ifPresent(e -> problems.add("a client received an unexpected error: " + e));
+        // The answers so far may all have been to reads.
+        if (!LoadClient.writeOnce(cluster, history, settling)) {
+            problems.add("Liveness: no write succeeds " + settling.toSeconds() + " s after the last fault");
+        }
         if (!LoadClient.readAll(cluster, history, settling)) {
             problems.add("Liveness: some keys cannot be read " + settling.toSeconds() + " s after the last fault");
         }
