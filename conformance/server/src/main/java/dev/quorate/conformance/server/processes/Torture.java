@@ -256,7 +256,9 @@ public final class Torture {
         }
         long answered = history.answered();
         long start = System.nanoTime();
-        if (!cluster.within(settling, () -> history.answered() > answered + options.clients())) {
+        // At a low rate, the clients need this long to send two requests each.
+        Duration sending = Duration.ofSeconds(2L * options.clients() / options.rate());
+        if (!cluster.within(settling.plus(sending), () -> history.answered() > answered + options.clients())) {
             problems.add("Liveness: the cluster does not answer " + settling.toSeconds() + " s after the last fault: "
                     + leaders.describe());
         }
