@@ -23,6 +23,7 @@ import jdk.jfr.consumer.RecordingFile;
 record Pauses(QuorateProgram program, long stateBytes) implements Contender.Scenario {
 
     private static final long EXIT_SECONDS = 900;
+    private static final Duration FILL_TIMEOUT = Duration.ofMinutes(5);
     private static final String RECORDING = "-XX:StartFlightRecording=filename=";
 
     /** With the usual limit, the log of a small state is compacted too rarely. For a large one, its size matters. */
@@ -44,7 +45,9 @@ record Pauses(QuorateProgram program, long stateBytes) implements Contender.Scen
         AtomicReference<Instant> begin = new AtomicReference<>();
         Level level;
         try (BulkData bulkData = new BulkData(servers.endpoints(), stateBytes)) {
-            bulkData.fill();
+            if (!bulkData.fill(FILL_TIMEOUT)) {
+                throw new IOException("the servers do not store the large state");
+            }
             bulkData.begin();
             others.forEach(logs::awaitSnapshot);
             level = trial.measure(workload, () -> {

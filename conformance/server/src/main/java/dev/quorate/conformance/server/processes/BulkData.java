@@ -58,11 +58,15 @@ public final class BulkData implements AutoCloseable {
         return stateBytes == 0 ? HEAP : 2 * all + Math.max(HEAP, all);
     }
 
-    /** Writes all values once. */
-    public void fill() {
+    /** Writes all values once. Returns false if a batch of writes keeps failing for longer than the timeout. */
+    public boolean fill(Duration timeout) {
         while (written < values) {
-            write();
+            long start = System.nanoTime();
+            if (!write(() -> System.nanoTime() - start > timeout.toNanos())) {
+                return false;
+            }
         }
+        return true;
     }
 
     /** Starts to replace the values, one after the other. */
@@ -79,15 +83,15 @@ public final class BulkData implements AutoCloseable {
     }
 
     private void rewrite() {
-        write();
+        write(() -> ending);
         Await.sleep(hurrying ? 0 : PAUSE_MILLIS);
     }
 
     /**
      * Writes the next values. Repeats each write until it succeeds. So its value is known, whatever has become of the first
-     * attempts.
+     * attempts. Returns false if it has given up.
      */
-    private void write() {
+    private boolean write(BooleanSupplier givesUp) {
         long first = written;
         long end = first + Math.min(BATCH, values);
         List<CompletableFuture<?>> calls = new ArrayList<>();
@@ -97,13 +101,14 @@ public final class BulkData implements AutoCloseable {
         for (long write = first; write < end; write++) {
             CompletableFuture<?> call = calls.get((int) (write - first));
             while (!succeeds(call)) {
-                if (ending && written >= values) {
-                    return;
+                if (givesUp.getAsBoolean()) {
+                    return false;
                 }
                 call = put(write);
             }
         }
         written = end;
+        return true;
     }
 
     private CompletableFuture<?> put(long write) {

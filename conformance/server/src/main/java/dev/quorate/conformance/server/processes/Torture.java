@@ -164,8 +164,12 @@ public final class Torture {
 
     private Result run() {
         double seconds = 0;
-        if (cluster.within(STARTING, leaders::isSettled)) {
-            faulty.bulkData.ifPresent(this::fill);
+        if (!cluster.within(STARTING, leaders::isSettled)) {
+            problems.add(
+                    "the cluster is not ready " + STARTING.toSeconds() + " s after its start: " + leaders.describe());
+        } else if (!faulty.bulkData.map(this::fill).orElse(true)) {
+            problems.add("the cluster does not store the large state: " + leaders.describe());
+        } else {
             for (int i = 0; i < options.clients(); i++) {
                 clients.add(new LoadClient(i, cluster, random.split(), history));
             }
@@ -177,9 +181,6 @@ public final class Torture {
                 seconds = suffer();
                 recover(load);
             }
-        } else {
-            problems.add(
-                    "the cluster is not ready " + STARTING.toSeconds() + " s after its start: " + leaders.describe());
         }
         problems.addAll(faulty.problems());
         problems.addAll(cluster.finish(EXIT_SECONDS));
@@ -201,15 +202,18 @@ public final class Torture {
                 history.notDone());
     }
 
-    private void fill(BulkData bulkData) {
+    private boolean fill(BulkData bulkData) {
         long start = System.nanoTime();
-        bulkData.fill();
+        if (!bulkData.fill(settling)) {
+            return false;
+        }
         console.accept(String.format(
                 Locale.ROOT,
                 "wrote %,d MB in %.1f s; the faults begin",
                 options.stateBytes() >> 20,
                 (System.nanoTime() - start) / 1e9));
         bulkData.begin();
+        return true;
     }
 
     /** Causes faults. Returns for how many seconds. */

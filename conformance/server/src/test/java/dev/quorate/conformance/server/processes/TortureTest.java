@@ -1,6 +1,7 @@
 package dev.quorate.conformance.server.processes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
@@ -15,6 +16,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -164,6 +166,14 @@ class TortureTest {
         assertTrue(
                 result.problems().stream().anyMatch(problem -> problem.contains("exited with status 1")),
                 () -> result.problems().toString());
+    }
+
+    @Test
+    void writingALargeStateEndsIfNoServerAnswers() throws IOException {
+        LocalServer absent = LocalServer.onFreePorts(1, folder).get(0);
+        try (BulkData bulkData = new BulkData(List.of(absent.endpoint()), 1)) {
+            assertFalse(bulkData.fill(Duration.ZERO));
+        }
     }
 
     private static String findings(Result result) {
