@@ -3,6 +3,7 @@ package dev.quorate.conformance.server.processes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * A process that can be killed, suspended and started again, such as a server. It ends when this JVM does, unless this
@@ -206,11 +206,12 @@ public final class ChildProcess implements AutoCloseable {
         process.ifPresent(running -> new PrintWriter(running.outputWriter(), true).println(line));
     }
 
-    /** Everything that the process has printed. */
+    /** Everything that the process has printed. Bytes that are not UTF-8 are replaced. */
     public List<String> printed() {
-        try (Stream<String> lines = Files.lines(log)) {
-            return lines.toList();
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+            return text.lines().toList();
+        } catch (IOException e) {
             return List.of("cannot read " + log);
         }
     }
