@@ -89,6 +89,9 @@ public final class FaultyCluster implements AutoCloseable {
         long committed = leaders.committed();
         servers.await("all servers have applied entry " + committed, timeout, () -> leaders.haveApplied(committed));
         List<String> problems = problems();
+        if (operator.isBusy()) {
+            problems.add("a server that has lost its disk does not take part again; see " + operator.log());
+        }
         if (!problems.isEmpty()) {
             throw new AssertionError(String.join("\n", problems));
         }
