@@ -118,7 +118,7 @@ public record Mutation(
         return mutants - explained - survivors.size();
     }
 
-    /** Whether each survivor is explained, and each explanation is needed. */
+    /** Whether each survivor is explained, and each explanation names a mutant that exists. */
     public boolean isExplained() {
         return survivors.isEmpty() && outdated.isEmpty();
     }

@@ -23,7 +23,7 @@ final class Health {
 
     private static final Pattern ERROR = Pattern.compile("ERROR|Exception in thread|OutOfMemoryError");
 
-    /** A server must report a full disk, and this is a fault of the run. */
+    /** The run fills disks on purpose, so this error is expected. */
     private static final String FULL_DISK = DiskFullException.PREFIX;
 
     private Health() {}
@@ -55,7 +55,7 @@ final class Health {
                 .findFirst();
     }
 
-    /** The most memory that a process has used, in bytes; 0 if the system does not tell. */
+    /** The most memory that a process has used since its last start, in bytes; 0 if the system does not tell. */
     private static long peakMemory(long pid) {
         try (Stream<String> lines = Files.lines(Path.of("/proc", String.valueOf(pid), "status"))) {
             return lines.filter(line -> line.startsWith("VmHWM:"))

@@ -69,7 +69,7 @@ public final class Load implements AutoCloseable {
      * What happened between {@link #measure} and {@link #stop}.
      *
      * @param perSecond the number of requests per second that succeeded
-     * @param errors the number of requests that failed, or were never answered
+     * @param errors the number of requests that failed. In a closed loop, also those that were never answered
      * @param latencies in microseconds
      * @param failure the first error, also if it came before the measurement
      */

@@ -43,7 +43,7 @@ interface ClientSession {
     /** The number of the lease or session; 0 if the client has none. */
     long id();
 
-    /** Forgets the lease or session without a word, as a client does that crashes. */
+    /** Forgets the lease or session without closing it, like a client that crashes. */
     void abandon();
 
     /** Whether a lease or session exists in a replicated state. */

@@ -60,7 +60,7 @@ final class Faults {
     /** What ends each fault that still lasts. */
     private final List<Runnable> repairs = new ArrayList<>();
 
-    /** The server that has lost its disk. The others cannot do without one more before it is replaced. */
+    /** The server that has lost its disk. No other one may lose its disk until this one is replaced. */
     Optional<SimulatedServer> emptied = Optional.empty();
 
     /** The leader that was last asked to hand over. */

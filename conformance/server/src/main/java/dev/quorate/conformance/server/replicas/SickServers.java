@@ -25,7 +25,7 @@ record SickServers(
     /** Longer than any run, in microseconds. */
     private static final long FOR_EVER = Long.MAX_VALUE / 2;
 
-    /** So many bytes count as one entry towards the next snapshot. */
+    /** The number of bytes that count as one entry towards the next snapshot. */
     private static final int ENTRY_BYTES = 256;
 
     // The sizes in runs with slow disks. They are a hundredth of real ones, so that a run takes about a second.

@@ -73,7 +73,7 @@ final class SimulatedClient {
         WRITE_FIRST
     }
 
-    /** A lease or session. */
+    /** A lease or session: until when it was promised, and when it ended. */
     private static final class Tenure {
         long promisedUntil;
         long endedAt = Long.MAX_VALUE;
