@@ -162,9 +162,10 @@ final class Fitting {
     }
 
     private static Stream<Class<?>> records(Class<?> type) {
-        return type.isRecord()
-                ? Stream.of(type)
-                : Arrays.stream(type.getPermittedSubclasses()).flatMap(Fitting::records);
+        // Integer implements a sealed interface, but is neither sealed nor a record.
+        return type.isSealed()
+                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(Fitting::records)
+                : Stream.<Class<?>>of(type).filter(Class::isRecord);
     }
 
     private static boolean isTextRecord(Type type) {

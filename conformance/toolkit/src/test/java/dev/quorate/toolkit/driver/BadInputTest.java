@@ -146,6 +146,23 @@ class BadInputTest {
     }
 
     @Test
+    void aRecordDoesNotFitAnInteger() {
+        class Wrong {
+            record State(Integer x) {}
+
+            State state() {
+                return new State(0);
+            }
+
+            void next() {}
+        }
+        Spec spec = SmallSpecs.spec(folder, "VARIABLE x\nInit == x = [a |-> 0]\nNext == x' = [a |-> 1]\n");
+        SmallSpecs.assertHas(
+                "does not fit the Java type Integer",
+                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Wrong::new)));
+    }
+
+    @Test
     void constantsMustBeThoseOfTheSpec() {
         record Constants(Set<String> Books) {}
         class Wrong extends Shelf {
