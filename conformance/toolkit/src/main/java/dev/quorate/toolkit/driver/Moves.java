@@ -84,6 +84,11 @@ final class Moves {
         return true;
     }
 
+    /** The number of states whose steps have been computed so far. */
+    int evaluated() {
+        return known.size();
+    }
+
     /** Whether the model continues from all these states. */
     boolean isInside(Set<State> position) {
         return inside.containsAll(position);

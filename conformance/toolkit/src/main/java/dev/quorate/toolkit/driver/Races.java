@@ -2,7 +2,6 @@ package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,7 +21,9 @@ import java.util.stream.Collectors;
  */
 final class Races {
     private static final int MOST_PAIRS = 500_000;
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+
+    /** The most states whose steps TLC computes only for this search. That takes most of the time. */
+    private static final int MOST_NEW_STATES = 5_000;
 
     /** Groups in which the spec shows a conflict get so many turns for one of the others. */
     private static final int PREFERENCE = 4;
@@ -72,8 +73,8 @@ final class Races {
         this.moves = moves;
         List<Place> places = new ArrayList<>(reached);
         spread(places, Comparator.comparingInt(Place::depth));
-        long end = System.nanoTime() + LIMIT.toNanos();
-        for (int i = 0; i < places.size() && pairs < MOST_PAIRS && System.nanoTime() < end; i++) {
+        int end = moves.evaluated() + MOST_NEW_STATES;
+        for (int i = 0; i < places.size() && pairs < MOST_PAIRS && moves.evaluated() < end; i++) {
             collect(places.get(i));
         }
     }
