@@ -34,6 +34,8 @@ final class Coverage {
     /** For each method, the shortest runs in which only an unseen refusal explains what it did. */
     private final Map<Method, List<Doubt>> doubts = new LinkedHashMap<>();
 
+    private final List<String> unfinished = new ArrayList<>();
+
     /** A run that follows the spec only if the code has refused a step without showing it. */
     record Doubt(State initial, List<Event> events) {}
 
@@ -88,6 +90,16 @@ final class Coverage {
 
     List<Doubt> doubts() {
         return doubts.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Notes a part of the check that its time limit has ended. A faster machine might have found a fault there. */
+    void ranOutOfTime(String part) {
+        unfinished.add("\n  not finished in time: " + part);
+    }
+
+    /** Those parts, as further lines for the report. */
+    String unfinished() {
+        return String.join("", unfinished);
     }
 
     void count(Event event, Outcome outcome) {

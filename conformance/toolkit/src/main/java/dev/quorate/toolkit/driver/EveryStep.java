@@ -90,7 +90,11 @@ final class EveryStep {
     private void wander() {
         Random random = new Random(0);
         long end = System.nanoTime() + WALK_TIME.toNanos();
-        for (int i = 0; i < WALKS && System.nanoTime() < end; i++) {
+        for (int i = 0; i < WALKS; i++) {
+            if (System.nanoTime() >= end) {
+                coverage.ranOutOfTime("random walks for the variables that are not compared, " + i + " of " + WALKS);
+                return;
+            }
             Place place = coverage.places().get(random.nextInt(coverage.places().size()));
             try (Run run = new Run(setting, place.initial())) {
                 run.walkTo(place);

@@ -35,14 +35,17 @@ final class Refusals {
      *
      * @throws Divergence if there was no such refusal
      */
-    void audit(List<Doubt> doubts) {
-        for (Doubt doubt : doubts) {
+    void audit(Coverage coverage) {
+        for (Doubt doubt : coverage.doubts()) {
             Optional<Divergence> wrong = replay.of(doubt.initial(), doubt.events(), index -> Refusal.IF_SEEN)
                     .map(found -> replay.shortened(found, Refusal.IF_SEEN))
                     .flatMap(this::withoutExcuse);
             if (wrong.isPresent()) {
                 throw wrong.get();
             }
+        }
+        if (replay.isOverTime()) {
+            coverage.ranOutOfTime("ruling out refusals that state() does not show");
         }
     }
 

@@ -306,7 +306,7 @@ public final class Spec {
             if (!isRefinement) {
                 refuseOwnChoices(moves);
             }
-            System.out.println(report + threads);
+            System.out.println(report + coverage.unfinished() + threads);
             return report;
         }
     }
@@ -342,7 +342,7 @@ public final class Spec {
 
     private void audit(Run.Setting setting, Coverage coverage) {
         try {
-            setting.watch().over(() -> new Refusals(setting).audit(coverage.doubts()), Divergence::hanging);
+            setting.watch().over(() -> new Refusals(setting).audit(coverage), Divergence::hanging);
         } catch (Divergence e) {
             throw error(setting, e, List.of(), "");
         }
