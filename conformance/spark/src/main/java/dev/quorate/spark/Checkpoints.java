@@ -82,7 +82,7 @@ final class Checkpoints {
     // For tasks.
 
     Stored write(int level, String kind, Contents contents) throws IOException {
-        return write("level-%d/%s-%s".formatted(level, kind, UUID.randomUUID()), contents);
+        return write("level-" + level + "/" + kind + "-" + UUID.randomUUID(), contents);
     }
 
     private Stored write(String name, Contents contents) throws IOException {
