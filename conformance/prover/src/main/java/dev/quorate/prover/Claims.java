@@ -26,7 +26,7 @@ record Claims(Spec spec) {
                         spec.name() + ".tla: the module must define " + name + ", without parameters"));
     }
 
-    /** The conjuncts of some definitions, by name. Those that have none count as the definition itself. */
+    /** The conjuncts of some definitions, by name. Unnamed conjuncts take the name of their definition. */
     Map<String, Expr> of(List<String> definitions) {
         Map<String, Expr> claims = new LinkedHashMap<>();
         for (String whole : new LinkedHashSet<>(definitions)) {

@@ -98,7 +98,7 @@ final class Proof {
         return Expr.and(Behaviour.of(whole).initial(), whole.place());
     }
 
-    /** The other conjuncts of a specification only take behaviours away. */
+    /** The next-state relation. Ignoring the other conjuncts of a specification is sound: they only restrict it. */
     private Expr action() {
         Expr whole = claims.required(theorem.next());
         return !Behaviour.isTemporal(whole)
@@ -232,7 +232,7 @@ final class Proof {
         }
         invariants.forEach((name, claim) -> {
             add(Kind.DEFINED, name, counts(claim) ? Term.TRUE : definedness.of(claim, scope));
-            // A scope remembers its conditions, so the weaker ones need their own.
+            // A scope caches definedness conditions, so the weaker, assumed ones need a new scope.
             Term defined = counts(claim) ? new Definedness(translator, true).of(claim, new Scope(state)) : Term.TRUE;
             know(name, defined.and(translator.formula(claim, scope)));
             given.add(name);
@@ -241,7 +241,7 @@ final class Proof {
 
     /** Often only the induction itself shows that a set is finite. So an invariant that counts also says that it has a meaning. */
     private Term invariant(String name, Expr claim, Scope scope) {
-        // So does a type: elsewhere, its meaning is shown only for states that have it.
+        // The same holds for a type invariant: its DEFINED obligation covers only states that have the type.
         return counts(claim) || types.contains(name) ? isTrue(claim, scope) : translator.formula(claim, scope);
     }
 

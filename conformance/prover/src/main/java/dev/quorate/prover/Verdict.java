@@ -71,7 +71,7 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                 .toList());
     }
 
-    /** A planted fault may break only a lemma, from which its step was then shown to be safe. The step itself says more. */
+    /** If a planted fault breaks a lemma, this finds the steps that rely on it. They make better counterexamples. */
     private static List<Obligation> stepsBehind(
             List<Obligation> doubtful, Proof proof, Solver solver, Consumer<String> progress) {
         if (proof.spec().replacements().isEmpty() || doubtful.stream().allMatch(Obligation::isOfAStep)) {

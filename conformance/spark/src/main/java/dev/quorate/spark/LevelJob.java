@@ -51,7 +51,7 @@ record LevelJob(
         long candidates,
         int owners)
         implements Serializable {
-    /** Fewer than this share of the most states are not worth a task of their own. */
+    /** A block with fewer than {@code most / FEWEST} candidates is not worth a task of its own. */
     private static final int FEWEST = 64;
 
     /** An owner gets the candidates of at most this many full blocks, on average. */

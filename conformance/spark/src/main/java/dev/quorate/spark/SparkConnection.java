@@ -205,7 +205,7 @@ final class SparkConnection implements AutoCloseable {
         }
     }
 
-    /** The driver is in this list, too. */
+    /** Spark's list of executors includes the driver. */
     private boolean hasExecutors() {
         return context.isLocal() || context.sc().statusTracker().getExecutorInfos().length > 1;
     }

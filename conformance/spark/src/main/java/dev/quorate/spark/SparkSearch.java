@@ -196,7 +196,7 @@ final class SparkSearch {
                     () -> LevelJob.of(shared, most, level, spark.cores()).plan(spark.context, level),
                     why -> task.progress().accept(progress() + why));
         } finally {
-            // That would be the reason for a failure.
+            // If another driver has taken over the folder, report that, and not the failure that it has caused.
             files.requireClaim();
         }
         long states = 0;

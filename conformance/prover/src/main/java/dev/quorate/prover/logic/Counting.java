@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** All that the solver knows about the sizes of sets. They suffice to show that majorities meet, also if one element joins. */
+/** The axioms about the sizes of sets. They suffice to show that majorities meet, also if one element joins. */
 final class Counting {
     private Counting() {}
 

@@ -24,7 +24,7 @@ public final class Structure {
     /** Beyond this distance from 0, the window has only the integers that were added, and none between them. */
     private static final int DENSE = 32;
 
-    /** No more subsets of more values are listed. */
+    /** The most values of a sort whose subsets are still listed. */
     private static final int MOST_ELEMENTS = 16;
 
     private static final int MOST_ASSIGNMENTS = 200_000;

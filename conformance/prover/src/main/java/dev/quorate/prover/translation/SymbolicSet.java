@@ -47,7 +47,7 @@ public record SymbolicSet(
         return new SymbolicSet(generators, value -> untested.some(element -> element.isEqualTo(value)));
     }
 
-    /** A set that is too large in kind to go through. */
+    /** A set that can test for an element, but cannot list its elements, such as {@code Seq(S)}. */
     static SymbolicSet tested(String what, Function<Symbolic, Term> test) {
         return new SymbolicSet(
                 () -> {

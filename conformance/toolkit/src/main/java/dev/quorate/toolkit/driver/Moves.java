@@ -49,7 +49,7 @@ final class Moves {
     private final Map<Method, List<Call>> notPassed = new LinkedHashMap<>();
 
     /**
-     * Creates it.
+     * Begins with the initial states. The steps of a state are computed when they are first needed.
      *
      * @param excused the names of the actions that need no method
      */
@@ -121,7 +121,7 @@ final class Moves {
         return refused;
     }
 
-    /** Whether the arguments of an event are possible in these states. The code is never called with others. */
+    /** Whether the arguments of an event are possible in these states. Only races call the code with others. */
     boolean isPossible(Set<State> position, Event event) {
         return position.stream()
                 .anyMatch(state ->

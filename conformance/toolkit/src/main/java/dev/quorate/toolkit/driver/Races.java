@@ -25,7 +25,7 @@ final class Races {
     /** The most states whose steps TLC computes only for this search. That takes most of the time. */
     private static final int MOST_NEW_STATES = 5_000;
 
-    /** Groups in which the spec shows a conflict get so many turns for one of the others. */
+    /** A group in which the spec shows a conflict gets this many turns for each turn of another group. */
     private static final int PREFERENCE = 4;
 
     /** One in so many races is tried again with a second call in each thread, which may undo the first. */

@@ -20,9 +20,7 @@ record Reply(Object value, Throwable thrown) {
         return thrown instanceof Exception && !(thrown instanceof NullPointerException);
     }
 
-    /**
-     * Whether it may refuse one that is enabled. An empty list explains a bad index only where the spec has a guard.
-     */
+    /** Whether it may refuse an enabled event. These exceptions indicate a bug, so they do not count as a refusal. */
     boolean mayRefuseEnabled() {
         return mayRefuseDisabled()
                 && !(thrown instanceof IndexOutOfBoundsException

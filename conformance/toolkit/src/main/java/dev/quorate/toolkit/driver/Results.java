@@ -52,7 +52,7 @@ final class Results {
      * Creates it from what the user has said.
      *
      * @param given for names of methods: what gives the result; empty to ignore it
-     * @param undefined is told each definition for lack of which a boolean says whether its action was carried out
+     * @param undefined is told the name, such as {@code TakeResult}, that the spec lacks for a boolean method
      * @throws BadInputException if there is no such method that returns something
      */
     Results(SpecGraph graph, Implementation code, Map<String, Optional<String>> given, Consumer<String> undefined) {
