@@ -23,7 +23,10 @@ public final class StarterProject {
 
     /** Runs {@code init [DIR]} without the other commands, so that the jar of the toolkit is enough to begin. */
     public static void main(String[] arguments) {
-        if (arguments.length < 1 || arguments.length > 2 || !arguments[0].equals("init")) {
+        if (arguments.length < 1
+                || arguments.length > 2
+                || !arguments[0].equals("init")
+                || arguments[arguments.length - 1].matches("(-.*)?")) {
             System.err.println("Usage: java -jar quorate-toolkit.jar init [DIR]");
             System.exit(2);
         }

@@ -78,6 +78,10 @@ public final class Quorate {
             // The JVM would exit with the status of a failed check.
             System.err.println("quorate: out of memory; try again with JAVA_TOOL_OPTIONS=-Xmx8g, or more");
             return Status.UNDECIDED.exitStatus();
+        } catch (StackOverflowError | AssertionError | LinkageError e) {
+            System.err.println("quorate: internal error; please report it with this stack trace:");
+            e.printStackTrace(System.err);
+            return Status.UNDECIDED.exitStatus();
         }
     }
 

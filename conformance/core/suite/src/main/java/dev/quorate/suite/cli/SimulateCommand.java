@@ -168,6 +168,8 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
             UnusedOptions.refuse(command, "with --run", "--steps");
         }
         Options options = options();
+        // Some properties look at every majority.
+        BadInputException.checkRange("--nodes", options.nodes(), 1, 12);
         long length = command.commandLine().getParseResult().hasMatchedOption("--run-steps")
                 ? options.runSteps()
                 : Walks.LENGTH;
