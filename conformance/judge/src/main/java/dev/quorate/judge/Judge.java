@@ -216,13 +216,16 @@ public final class Judge {
     private static void startSmallestCluster(Subject subject) {
         Optional<JudgedRun.Crash> first = Optional.empty();
         for (int size = Traits.MIN_NODES; size <= Traits.MAX_NODES; size++) {
-            Optional<JudgedRun.Crash> crash =
-                    new JudgedRun(subject, new Setup(size, size, 0)).play(run -> {}).crash();
+            Optional<JudgedRun.Crash> crash = new JudgedRun(subject, new Setup(size, size, 0))
+                    .play(run -> {})
+                    .crash();
             if (crash.isEmpty()) {
                 return;
             }
             first = first.or(() -> crash);
         }
-        throw new BadInputException("The adapter does not start: " + first.orElseThrow(), first.orElseThrow().thrown());
+        throw new BadInputException(
+                "The adapter does not start: " + first.orElseThrow(),
+                first.orElseThrow().thrown());
     }
 }

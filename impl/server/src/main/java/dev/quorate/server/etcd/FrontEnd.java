@@ -519,8 +519,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             } else if (why != null) {
                 Throwable cause = why.getCause();
                 // A refusal says that nothing has happened. After a timeout, a change may still take effect.
-                boolean isRefusal = cause instanceof IllegalArgumentException || cause instanceof UnsupportedOperationException;
-                throw Errors.of(isRefusal ? Code.FAILED_PRECONDITION : Code.UNKNOWN, String.valueOf(cause.getMessage()));
+                boolean isRefusal =
+                        cause instanceof IllegalArgumentException || cause instanceof UnsupportedOperationException;
+                throw Errors.of(
+                        isRefusal ? Code.FAILED_PRECONDITION : Code.UNKNOWN, String.valueOf(cause.getMessage()));
             }
             then.run();
         })));

@@ -51,7 +51,9 @@ public final class RaftCompleteBugs {
     @Bug(
             value = "A node grants pre-votes to candidates although it has a leader.",
             method = "grantsPreVote",
-            seen = {"baidu/braft#492 a leader grants pre-votes to every node that comes back", "sofastack/sofa-jraft#15 the same"
+            seen = {
+                "baidu/braft#492 a leader grants pre-votes to every node that comes back",
+                "sofastack/sofa-jraft#15 the same"
             })
     public static boolean disloyalPreVote(Original<Boolean> grantsPreVote, Node s, PreVote m) {
         return grantsPreVote.call(s.withLeader(Optional.empty()), m);
