@@ -98,7 +98,7 @@ public record BenchReport(Measurements measurements, String ours) {
             double theirs99 = value(row, Column.P99_MILLIS);
             lines.add(format(
                     "goal %s: %s: p99 is %.2f ms; that of %s is %.2f ms",
-                    word(ours99 <= theirs99), workload, ours99, row.system(), theirs99));
+                    word(ratio > 0 && ours99 <= theirs99), workload, ours99, row.system(), theirs99));
         }
         return lines;
     }
