@@ -16,7 +16,8 @@ Symmetry == Permutations(Node)
 \* For IsNewer: the term of a decision does not count.
 HasHigherGeneration(a, b) == a.generation > b.generation
 
-\* For IsOwn and IsSpread: the leader does not wait for it.
+\* For IsOwn, IsSpread and MayResize: the leader does not wait for it.
 Always(n) == TRUE
+AlwaysFor(n, others) == TRUE
 
 =============================================================================

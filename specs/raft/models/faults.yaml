@@ -1465,22 +1465,32 @@ rosters/by-generation:
   like: small
   with: IsNewer <- HasHigherGeneration  IsOwn <- Always  INVARIANT VotersAreAccepted
   violates: VotersAreAccepted
-  distinct: 283
+  distinct: 631
 
 rosters/unconfirmed:
   about: >-
     Planted fault: a leader lets a learner vote, and has not overruled the earlier leaders.
-  like: small
+  like: medium
   with: IsOwn <- Always  INVARIANT VotersAreAccepted
   size: medium
   violates: VotersAreAccepted
-  distinct: 341
+  distinct: 1014
 
 rosters/only-the-leader-knows:
   about: >-
     Planted fault: a removal counts as soon as the leader has saved it. It is lost with the leader's disk.
-  like: small
-  with: IsSpread <- Always  INVARIANT RemovalsLast
+  like: medium
+  with: IsSpread <- AlwaysFor  INVARIANT RemovalsLast
   size: medium
   violates: RemovalsLast
-  distinct: 140
+  distinct: 281
+
+rosters/voters-change:
+  about: >-
+    Planted fault: the other voters may change at any time. Then a majority may know nothing that overrules a late
+    removal. Our server once did this.
+  like: medium
+  with: MayResize <- AlwaysFor  INVARIANT VotersAreAccepted
+  size: medium
+  violates: VotersAreAccepted
+  distinct: 8564

@@ -464,7 +464,7 @@ class JudgeTest {
     @Test
     void anAdapterNeedNotStartInASizeThatItDoesNotAllow() {
         Adapter.Factory onlyFive = host -> {
-            assertEquals(5, host.nodes());
+            assertEquals(5, host.nodes().size());
             return new SmallRaft(host) {
                 @Override
                 public Traits traits() {

@@ -67,14 +67,14 @@ record ClusterView(
                         member.getKey().name(),
                         member.getValue().address(),
                         clients.of(member.getKey()),
-                        now.filter(all -> all.role(member.getKey()) == Role.LEARNER)
+                        now.filter(all -> all.role(member.getKey()) != Role.VOTER)
                                 .isPresent()))
                 .toList();
     }
 
     @Override
     public boolean wasRemoved(Set<String> names) {
-        Set<NodeId> named = Sets.filter(membership.roster().members().keySet(), id -> names.contains(id.name()));
+        Set<NodeId> named = Sets.filter(membership.heardOf(), id -> names.contains(id.name()));
         return !named.isEmpty() && named.stream().allMatch(membership::wasRemoved);
     }
 
@@ -141,8 +141,16 @@ record ClusterView(
             // The others no longer listen to this server once it has left.
             leaving.stream()
                     .sorted(Comparator.comparing(id()::equals))
-                    .forEach(name -> changes.remove(new NodeId(name)));
+                    .map(NodeId::new)
+                    .filter(id -> !membership.wasRemoved(id) || isListed(id, client))
+                    .forEach(changes::remove);
         });
+    }
+
+    /** The leader lists a removed server until a majority has saved the removal. */
+    private static boolean isListed(NodeId id, AdminClient client) {
+        return client.members().members().stream()
+                .anyMatch(member -> member.id().equals(id));
     }
 
     @Override
@@ -187,6 +195,8 @@ record ClusterView(
 
     private MemberChanges changes(AdminClient client) {
         return new MemberChanges(
-                client, doing -> LOG.info("{}: changing the members for a client: {}", id(), doing), LIMIT);
+                new RemovalGuard(client, membership),
+                doing -> LOG.info("{}: changing the members for a client: {}", id(), doing),
+                LIMIT);
     }
 }

@@ -70,7 +70,10 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             Optional<Configuration> now = replica.configuration();
             Set<NodeId> all = new TreeSet<>(membership.roster().present().keySet());
             all.addAll(membership.applicants().keySet());
-            now.ifPresent(current -> current.members().forEach(node -> all.add(NodeNames.server(node))));
+            now.ifPresent(current -> {
+                current.members().forEach(node -> all.add(NodeNames.server(node)));
+                all.addAll(membership.unfinishedRemovals());
+            });
             return new Response.Members(
                     now.isEmpty(),
                     now.map(Configuration::committed).orElse(true),
@@ -212,8 +215,14 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             return refused("after this change, only " + here.size() + " of " + voters.size()
                     + " voters would take part, which is no majority; first start the other servers, or see"
                     + " whether they are behind, or their disks are full or hang");
-        } else if (role == Role.VOTER && !membership.confirm(member)) {
-            return new Response.Begun();
+        } else if (!voters.equals(now.get().voters()) && !membership.confirm(voters)) {
+            // A promotion may have become impossible, so its command must look at the members again.
+            return role == Role.VOTER
+                    ? new Response.Begun()
+                    : new Response.Refused(
+                            Cause.NOT_NOW,
+                            "too few of the remaining voters have saved the members; first start or remove those that"
+                                    + " are down, or whose disks are full or hang");
         }
         return replica.mailbox().offer(new Input.Configure(node, role)) ? new Response.Begun() : OVERLOADED;
     }

@@ -54,7 +54,7 @@ public final class Server implements AutoCloseable {
     private final ExecutorService diskThread = Executors.newSingleThreadExecutor(task -> thread(task, "disk"));
     private final ScheduledExecutorService measuring =
             Executors.newSingleThreadScheduledExecutor(task -> thread(task, "folder"));
-    private final ServerParts parts;
+    final ServerParts parts;
     private final Turns replica;
     private final ReplicaLoop turns;
     private final GrpcServer admin;

@@ -25,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +50,7 @@ class MemberRequestsTest {
     void aServerDoesNotCallItselfUpToDateBeforeItIs(boolean recovering, Condition condition) {
         Roster roster = new Roster(Set.of(SELF), Map.of(SELF, new Member(2, 7, "localhost:1", 3)));
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
-        Membership membership = new Membership(
-                SELF, false, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox);
+        Membership membership = membership(SELF, roster, new NoConnections());
         MemberRequests requests =
                 new MemberRequests(membership, new Replaced(mailbox, recovering, Optional.empty()), List::of);
 
@@ -66,15 +66,7 @@ class MemberRequestsTest {
                 Set.of(SELF, other), Map.of(SELF, new Member(1, 7, "a:1", 0), other, new Member(2, 8, "b:1", -1)));
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         MemberRequests requests = new MemberRequests(
-                new Membership(
-                        SELF,
-                        false,
-                        roster,
-                        Optional.of(roster),
-                        new NoConnections(),
-                        saved -> {},
-                        Runnable::run,
-                        mailbox),
+                membership(SELF, roster, new NoConnections()),
                 new Replaced(mailbox, false, Optional.of(new Configuration(Set.of(SELF), Set.of(other), true))),
                 () -> List.of(other));
 
@@ -141,6 +133,37 @@ class MemberRequestsTest {
         assertEquals(List.of(), begun);
     }
 
+    /** Server 1 can save nothing. Server 2 tells it that server 3 was added and removed. */
+    @Test
+    void theCertificateOfAServerThatWasNeverSavedIsRefusedToo() {
+        Roster before = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1"), id -> Long.parseLong(id.name()));
+        Map<NodeId, Member> after = new HashMap<>(before.members());
+        after.put(THREE, new Member(3, 0, "", 0, 1));
+        Membership sick = membership(SELF, before, new NoConnections());
+        Membership two = membership(TWO, new Roster(before.founders(), after), new NoConnections() {
+            @Override
+            public void send(NodeId to, byte[] payload) {
+                sick.received(TWO, payload);
+            }
+        });
+        two.connected(SELF);
+        two.turn(0);
+
+        assertTrue(new ClusterView(null, sick, null, null, null, null).wasRemoved(Set.of("3")));
+    }
+
+    private static Membership membership(NodeId id, Roster roster, ServerConnections network) {
+        return new Membership(
+                id,
+                false,
+                roster,
+                Optional.of(roster),
+                network,
+                saved -> {},
+                Runnable::run,
+                new Mailbox<>(1, Input::bytes));
+    }
+
     /** Lets a peer send the notice that says so. */
     private static void takesPart(NodeId peer, Membership membership) {
         ServerConnections link = new NoConnections() {
@@ -151,15 +174,7 @@ class MemberRequestsTest {
             }
         };
         Roster roster = membership.roster();
-        Membership other = new Membership(
-                peer,
-                false,
-                roster,
-                Optional.of(roster),
-                link,
-                saved -> {},
-                Runnable::run,
-                new Mailbox<>(1, Input::bytes));
+        Membership other = membership(peer, roster, link);
         other.connected(SELF);
         other.turn(0);
         membership.turn(0);
@@ -176,15 +191,7 @@ class MemberRequestsTest {
         Roster roster = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1", THREE, "c:1"), id -> Long.parseLong(id.name()));
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         return new MemberRequests(
-                new Membership(
-                        SELF,
-                        false,
-                        roster,
-                        Optional.of(roster),
-                        new NoConnections(),
-                        saved -> {},
-                        Runnable::run,
-                        mailbox),
+                membership(SELF, roster, new NoConnections()),
                 new Replaced(mailbox, false, Optional.of(new Configuration(roster.founders(), Set.of(), true))),
                 () -> List.of(TWO, THREE));
     }

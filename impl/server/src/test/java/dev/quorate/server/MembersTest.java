@@ -2,6 +2,8 @@ package dev.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
@@ -9,6 +11,7 @@ import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
 import java.io.IOException;
@@ -16,6 +19,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +72,26 @@ class MembersTest {
                     () -> Wire.response(stranger.ask(follower.address(), forget, Duration.ofSeconds(60))
                                     .join())
                             instanceof Response.Begun);
+        }
+    }
+
+    /** Server 4 cannot join while another one is down, so the client's change waits. */
+    @Test
+    void aChangeThatItsClientHasGivenUpDoesNotUndoARemoval() throws IOException {
+        try (TestCluster cluster = TestCluster.of(3, folder)) {
+            Server leader = cluster.server(cluster.leader());
+            cluster.stop(cluster.other(cluster.leader()));
+            cluster.move(FOUR);
+            cluster.start(FOUR);
+            Membership membership = leader.parts.membership();
+            Await.until("it asks to be added", () -> membership.applicants().containsKey(FOUR));
+            CompletableFuture<?> adding = leader.parts.view().change(Set.of("4"), Set.of());
+            Await.until("it is admitted", () -> membership.roster().present().containsKey(FOUR));
+
+            assertEquals(0, cluster.member("remove", "4"));
+
+            String why = assertThrows(CompletionException.class, adding::join).getMessage();
+            assertTrue(why.contains("was removed meanwhile"), why);
         }
     }
 

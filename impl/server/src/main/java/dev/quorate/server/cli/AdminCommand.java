@@ -77,7 +77,8 @@ final class AdminCommand {
             case CONNECTED -> "connected";
             case AWAY -> "not connected";
             case JOINING -> "connected, but not up to date, or its disk is full or hangs; see quorate admin status";
-            case UNKNOWN -> "its data folder is not known";
+            case UNKNOWN ->
+                isMember ? "its data folder is not known" : "is removed, but no majority has saved that yet";
             case NEW ->
                 isMember
                         ? "has lost its data; to let it take part again: quorate admin replace " + member.id()

@@ -72,9 +72,15 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
         return new Member(generation + 1, newFolder, newAddress, inTerm, decidedIn);
     }
 
-    /** The decision of the later leader, or else the one with the higher generation, or else this one. */
+    /**
+     * The decision of the later leader, or else the one with the higher generation, or else this one. The same folder
+     * keeps its address, because that leader may not know where the server has moved.
+     */
     Member newer(Member other) {
-        return ORDER.compare(other, this) > 0 ? other : this;
+        if (ORDER.compare(other, this) <= 0) {
+            return this;
+        }
+        return other.folder == folder ? other.at(address) : other;
     }
 
     /** This entry as a decision of the leader of a term. */

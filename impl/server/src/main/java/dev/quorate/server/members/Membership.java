@@ -1,13 +1,16 @@
 package dev.quorate.server.members;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.replica.BackgroundTask;
+import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
+import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.replica.Service;
 import dev.quorate.server.replica.Turns;
 import dev.quorate.server.storage.DiskFullException;
@@ -28,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,11 +193,20 @@ public final class Membership implements Service, Transport.Handler {
 
     /** Whether a server was removed, as far as this one has heard. The roster may not say so yet. Any thread may ask. */
     public boolean wasRemoved(NodeId id) {
+        return removal(id).isPresent();
+    }
+
+    /** The entry that says so. It differs from that of any earlier removal. Any thread may ask. */
+    public Optional<Member> removal(NodeId id) {
         return Stream.of(roster, told)
                 .flatMap(known -> known.member(id).stream())
                 .reduce(Member::newer)
-                .filter(Member::isRemoved)
-                .isPresent();
+                .filter(Member::isRemoved);
+    }
+
+    /** All servers that are or were members, as far as this one has heard. Any thread may ask. */
+    public Set<NodeId> heardOf() {
+        return Sets.union(roster.members().keySet(), told.members().keySet());
     }
 
     /** The servers that this one is connected to. Any thread may ask. */
@@ -358,7 +371,7 @@ public final class Membership implements Service, Transport.Handler {
             long term = own.configuration().isPresent()
                     ? Member.NEW_NODE
                     : own.status().term();
-            decideOn(id, before -> before.next(applicant.folder(), applicant.address(), term));
+            decideOn(Set.of(id), before -> before.next(applicant.folder(), applicant.address(), term));
         }
     }
 
@@ -369,55 +382,79 @@ public final class Membership implements Service, Transport.Handler {
      */
     public boolean remove(NodeId id) {
         // Also if it was removed before: a deposed leader may still be saving its admission.
-        return isOut(id) && settle(id, before -> before.isRemoved() ? before : before.removed());
+        return isOut(id)
+                && decideOn(Set.of(id), before -> before.isRemoved() ? before : before.removed())
+                && !unfinishedRemovals().contains(id);
+    }
+
+    /** The removed servers of which no majority of the voters is known to have heard. */
+    public Set<NodeId> unfinishedRemovals() {
+        Set<NodeId> voters =
+                replica.flatMap(Turns::configuration).map(Configuration::voters).orElse(Set.of());
+        return Maps.filterEntries(
+                        Maps.filterValues(roster.members(), Member::isRemoved),
+                        removal -> 2 * countInformed(voters, Map.ofEntries(removal)) <= voters.size())
+                .keySet();
     }
 
     /**
-     * Overrules whatever earlier leaders have decided on a learner, before it may vote. Suppose that a leader removes a
-     * server, and its disk hangs. Its successor adds the server again. When the disk answers, all would shut out a voter.
+     * Overrules whatever earlier leaders have decided on some nodes, before these become the voters. Suppose that a leader
+     * removes a server, and its disk hangs. Its successor adds the server again. When the disk answers, all would shut out
+     * a voter.
      *
-     * @return whether that is done, and a majority of the voters has saved it
+     * @return whether that is done, and enough of these nodes have saved it
      */
-    public boolean confirm(NodeId id) {
-        return isIn(id) && settle(id, before -> before);
+    public boolean confirm(Set<NodeId> voters) {
+        Set<NodeId> servers = voters.stream().map(NodeNames::server).collect(Collectors.toSet());
+        // A server that is shut out cannot speak for itself. So each majority needs two that are informed.
+        int needed = Math.min(voters.size(), (voters.size() + 1) / 2 + 1);
+        return voters.stream().allMatch(this::isAcceptedMember)
+                && decideOn(servers, before -> before)
+                && countInformed(voters, roster.members()) >= needed;
     }
 
-    /** Whether this server leads, and the present data folder of a server is a learner or a voter. */
-    private boolean isIn(NodeId id) {
+    /** Whether this server leads, and a learner or voter is the present data folder of its server. */
+    private boolean isAcceptedMember(NodeId node) {
+        NodeId id = NodeNames.server(node);
         return roster.present().containsKey(id)
+                && roster.node(id).equals(node)
                 && replica.filter(one -> one.status().leads())
                         .flatMap(Turns::configuration)
-                        .filter(now -> now.members().contains(roster.node(id)))
+                        .filter(now -> now.members().contains(node))
                         .isPresent();
     }
 
-    /** Changes the entry of a server, unless a later leader has decided on it. */
-    private void decideOn(NodeId id, UnaryOperator<Member> decision) {
+    /**
+     * Changes the entries of some servers, unless a later leader has decided on one of them.
+     *
+     * @return whether this very decision is saved already
+     */
+    private boolean decideOn(Set<NodeId> ids, UnaryOperator<Member> decision) {
         Turns own = replica.orElseThrow();
         long term = own.configuration().isPresent() ? own.status().term() : 0;
-        Member before = roster.member(id).orElse(Member.NOBODY);
-        if (saving.isIdle() && before.decidedIn() <= term) {
-            change(roster.with(id, decision.apply(before).byLeaderOf(term)));
+        Roster next = roster;
+        for (NodeId id : ids) {
+            Member before = roster.member(id).orElse(Member.NOBODY);
+            if (before.decidedIn() > term) {
+                return false;
+            }
+            next = next.with(id, decision.apply(before).byLeaderOf(term));
         }
+        if (saving.isIdle()) {
+            change(next);
+        }
+        return saving.isIdle();
     }
 
-    /** Decides, and returns whether a majority of the voters has saved this very decision already. */
-    private boolean settle(NodeId id, UnaryOperator<Member> decision) {
-        decideOn(id, decision);
-        Turns own = replica.orElseThrow();
-        Optional<Member> decided =
-                roster.member(id).filter(one -> one.decidedIn() == own.status().term());
-        if (decided.isEmpty() || !saving.isIdle()) {
-            return false;
-        }
-        Set<NodeId> voters = own.configuration().orElseThrow().voters();
-        Set<NodeId> holders = new HashSet<>(Set.of(roster.node(self)));
+    /** How many of these nodes have saved these entries of this server's roster, or newer ones. */
+    private int countInformed(Set<NodeId> nodes, Map<NodeId, Member> entries) {
+        Set<NodeId> informed = new HashSet<>(Set.of(roster.node(self)));
         accounts.forEach((other, account) -> {
-            if (account.notice().knows(id, decided.get())) {
-                holders.add(account.notice().roster().node(other));
+            if (account.notice().knowsAllOf(new Roster(roster.founders(), entries))) {
+                informed.add(account.notice().roster().node(other));
             }
         });
-        return 2 * Sets.intersection(voters, holders).size() > voters.size();
+        return Sets.intersection(nodes, informed).size();
     }
 
     /** Whether this server leads, and has committed that a server is no member. With fixed members it need not. */

@@ -30,11 +30,9 @@ record Notice(NodeId from, Roster roster, long term, boolean impaired, boolean a
         return roster.member(id).filter(member -> member.folder() == folder).isPresent();
     }
 
-    /** Whether the sender has saved this decision on a server. */
-    boolean knows(NodeId id, Member decided) {
-        return roster.member(id)
-                .filter(one -> one.decidedIn() == decided.decidedIn() && one.generation() == decided.generation())
-                .isPresent();
+    /** Whether the sender could learn nothing about the other servers from a roster. */
+    boolean knowsAllOf(Roster other) {
+        return roster.merge(other).with(from, sender()).equals(roster);
     }
 
     byte[] encode() {

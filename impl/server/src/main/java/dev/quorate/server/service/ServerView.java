@@ -15,7 +15,7 @@ public interface ServerView {
      *
      * @param address host and port for other servers
      * @param clients host and port for etcd's clients, if this server knows them
-     * @param isLearner whether the member does not vote yet
+     * @param isLearner whether the member does not vote: not yet, or no longer
      */
     record Member(String name, String address, Optional<String> clients, boolean isLearner) {}
 

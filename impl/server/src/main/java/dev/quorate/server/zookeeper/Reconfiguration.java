@@ -184,7 +184,8 @@ final class Reconfiguration {
         check(mayWrite(client), ErrorCode.NO_AUTH);
         check(learners.containsAll(observers), ErrorCode.UNIMPLEMENTED);
 
-        leaving.retainAll(members);
+        // An earlier attempt may have removed a server here, but not at a majority.
+        leaving.removeIf(id -> !members.contains(id) && !server.wasRemoved(Set.of(id)));
         return new Plan(joining, leaving);
     }
 

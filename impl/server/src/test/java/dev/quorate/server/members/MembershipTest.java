@@ -188,20 +188,31 @@ class MembershipTest {
         one.turn(0);
         assertEquals(Optional.of(removed.byLeaderOf(2)), one.roster().member(THREE));
         assertFalse(one.remove(THREE));
+        assertEquals(Set.of(THREE), one.unfinishedRemovals());
         hears(TWO, one.roster());
         assertTrue(one.remove(THREE));
     }
 
+    /** If servers 2 and 3 were left, and only 3 knew that it is confirmed, 2 might shut it out. */
     @Test
-    void aLearnerIsConfirmedWhenAMajorityOfTheVotersHasSavedThat() {
+    void threeVotersAreConfirmedWhenAllHaveSavedThat() {
+        Set<NodeId> all = FOUNDED.founders();
         one.begun(new Leader(2, Set.of(THREE)));
-        assertFalse(one.confirm(THREE));
+        assertFalse(one.confirm(all));
         one.turn(0);
         hears(TWO, FOUNDED);
         hears(THREE, one.roster());
-        assertFalse(one.confirm(THREE));
+        assertFalse(one.confirm(all));
         hears(TWO, one.roster());
-        assertTrue(one.confirm(THREE));
+        assertTrue(one.confirm(all));
+    }
+
+    @Test
+    void aConfirmationDoesNotBringAnOldAddressBack() {
+        one.introduced(THREE, new Introduction(3, 1, "moved:1"));
+        hears(TWO, FOUNDED.with(THREE, FOUNDED.members().get(THREE).byLeaderOf(2)));
+        assertEquals(
+                Optional.of(new Member(1, 3, "moved:1", 0, 2)), one.roster().member(THREE));
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.quorate.zab.zookeeper.ServerState;
 import dev.quorate.zab.zookeeper.ZabTiming;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Bugs that lose nothing, but stall a cluster, most of them beside a sick server. Our servers once had all of them. */
 @Planted(in = MultiPaxosTiming.class, spec = "server", simulate = "multi-paxos sick")
@@ -182,7 +183,7 @@ public final class ProgressBugs {
             in = Membership.class,
             method = "confirm",
             simulate = "raft resize=2")
-    public static boolean lateRemoval(NodeId id) {
+    public static boolean lateRemoval(Set<NodeId> voters) {
         return true;
     }
 }

@@ -206,7 +206,7 @@ public final class ClusterSimulation {
         plan.forEach(fault -> environment.agenda.in(fault.time(), () -> faults.strike(fault)));
         environment.agenda.in(end, faults::stop);
         if (cluster.isResizing) {
-            new SimulatedOperator(cluster, end + MAX_SETTLING).resize(faults, random.split());
+            new SimulatedOperator(cluster, end + MAX_SETTLING).resize(faults, end, random.split());
         }
         while (environment.now() < end
                 && environment.await(() -> faults.emptied.isPresent(), end - environment.now())) {

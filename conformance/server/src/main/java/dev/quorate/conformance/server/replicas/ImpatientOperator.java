@@ -9,8 +9,11 @@ import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Response.Condition;
+import dev.quorate.server.members.Member;
+import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.Configuration.Role;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,13 +57,15 @@ final class ImpatientOperator implements MemberChanges.Cluster {
         environment = cluster.environment;
     }
 
-    /** Works until the faults end, and checks what it has left. Returns the servers that do not vote. */
-    List<SimulatedServer> run() {
+    /** Works until the faults end at this time, and checks what it has left. Returns the servers that do not vote. */
+    List<SimulatedServer> run(long end) {
         cluster.servers.forEach(SimulatedServer::listAll);
+        List<SimulatedServer> majority = new ArrayList<>();
+        environment.agenda.in(Math.max(0, end - 1 - environment.now()), () -> majority.addAll(leaveABareMajority()));
         SimulatedServer server = cluster.anyServer(random);
         while (!environment.isCalm()) {
             // Only commands about the same server can contradict each other.
-            server = random.nextInt(6) == 0 ? cluster.anyServer(random) : server;
+            server = random.nextInt(4) == 0 ? cluster.anyServer(random) : server;
             givesUpAt = environment.now() + random.nextLong(MAX_PATIENCE);
             try {
                 command(server);
@@ -71,17 +76,48 @@ final class ImpatientOperator implements MemberChanges.Cluster {
             }
             patient.pause(SimulatedOperator.RETRY_MILLIS);
         }
+        // Every late decision has arrived by then.
+        patient.pause(5000);
+        majority.forEach(one -> majority.forEach(other -> checkAccepts(one, other)));
+        cluster.servers.forEach(one -> one.switchOff(false));
         return check();
+    }
+
+    /** The others go down before the late writes end, so they cannot overrule these. */
+    private List<SimulatedServer> leaveABareMajority() {
+        Optional<Response.Members> all =
+                patient.askOnce(new Request.Members(), Response.Members.class).filter(any -> cluster.term() >= term);
+        List<SimulatedServer> voters = cluster.servers.stream()
+                .filter(server -> all.isPresent() && all.get().committed() && has(all.get(), server, Role.VOTER))
+                .toList();
+        List<SimulatedServer> left = new ArrayList<>(voters);
+        while (left.size() > voters.size() / 2 + 1) {
+            SimulatedServer down = left.remove(random.nextInt(left.size()));
+            faults.tell("voters switched off", down.id + " goes down");
+            down.switchOff(true);
+        }
+        return left;
+    }
+
+    private void checkAccepts(SimulatedServer one, SimulatedServer other) {
+        long folder = membership(other).introduction().folder();
+        if (membership(one).roster().member(other.id).map(Member::folder).orElse(0L) != folder) {
+            throw cluster.stuck("VotersAreAccepted", "in a bare majority, one voter shuts out another");
+        }
+    }
+
+    private static Membership membership(SimulatedServer server) {
+        return server.life().orElseThrow().parts.membership();
     }
 
     private void command(SimulatedServer server) {
         MemberChanges changes = new MemberChanges(this, doing -> {}, Duration.ofDays(1));
-        int choice = random.nextInt(5);
-        if (choice < 2) {
+        int choice = random.nextInt(8);
+        if (choice < 3) {
             changes.remove(server.id);
             faults.tell("servers removed", server.id + " was removed");
             removed.add(server.id);
-        } else if (choice < 4) {
+        } else if (choice < 7) {
             changes.add(server.id);
         } else if (isOut(server, members())) {
             faults.tell("disks swapped", server.id + " gets its other disk");
@@ -102,7 +138,6 @@ final class ImpatientOperator implements MemberChanges.Cluster {
     }
 
     private List<SimulatedServer> check() {
-        // Every late decision has arrived by then.
         patient.pause(3000);
         long deadline = environment.now() + MAX_RECOVERY;
         while (healthyMembers().isEmpty()) {
@@ -113,9 +148,7 @@ final class ImpatientOperator implements MemberChanges.Cluster {
         }
         Response.Members all = healthyMembers().orElseThrow();
         for (SimulatedServer voter : cluster.servers) {
-            if (has(all, voter, Role.VOTER)
-                    && !removed.stream()
-                            .allMatch(voter.life().orElseThrow().parts.membership()::wasRemoved)) {
+            if (has(all, voter, Role.VOTER) && !removed.stream().allMatch(membership(voter)::wasRemoved)) {
                 throw cluster.stuck("RemovalsLast", "a voter takes a removed server for a member");
             }
         }
@@ -170,7 +203,7 @@ final class ImpatientOperator implements MemberChanges.Cluster {
         boolean isAtLeader = random.nextInt(4) > 0;
         faults.delayMembers(
                 isAtLeader ? cluster.leader().orElse(any) : any,
-                random.nextLong(MAX_FAULT),
+                random.nextLong(random.nextInt(4) == 0 ? MAX_RECOVERY : MAX_FAULT),
                 !isAtLeader && random.nextBoolean());
         Faults.Kind kind = List.of(Faults.Kind.TRANSFER, Faults.Kind.TRANSFER, Faults.Kind.PARTITION, Faults.Kind.CRASH)
                 .get(random.nextInt(4));
@@ -184,7 +217,7 @@ final class ImpatientOperator implements MemberChanges.Cluster {
 
     @Override
     public void pause(long millis) {
-        if (environment.now() > givesUpAt) {
+        if (environment.now() > givesUpAt || environment.isCalm()) {
             throw new Interrupted();
         }
         patient.pause(millis);

@@ -26,15 +26,15 @@ final class SimulatedOperator implements MemberChanges.Cluster {
         this.deadline = deadline;
     }
 
-    /** Founds the cluster, and adds the other servers. Then removes some, and adds them again with empty disks. */
-    void resize(Faults faults, SplittableRandom random) {
+    /** Founds the cluster, and adds the other servers. Then removes some, and adds them again with empty disks. The faults stop at {@code end}. */
+    void resize(Faults faults, long end, SplittableRandom random) {
         List<SimulatedServer> all = cluster.servers;
         faults.tell("clusters founded", "the founders are " + Faults.names(all.subList(0, cluster.founders)));
         found(all.get(random.nextInt(cluster.founders)));
         all.subList(cluster.founders, all.size()).forEach(server -> add(server, faults));
         List<SimulatedServer> leaving;
         if (cluster.environment.settings.get(ServerSettings.RESIZE) > 1) {
-            leaving = new ImpatientOperator(cluster, this, faults, random).run();
+            leaving = new ImpatientOperator(cluster, this, faults, random).run(end);
         } else {
             leaving = random.ints(all.size() - 1L, 0, all.size())
                     .distinct()
