@@ -61,7 +61,10 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
                 String lastLine = thrown.getMessage().lines().reduce("", (earlier, later) -> later);
                 return lastLine.replaceFirst("[\\d\\[{'].*", "");
             }
-            return thrown.getClass().getName() + Watchdog.placeOf(thrown.getStackTrace());
+            // Chance decides where the heap runs out.
+            return thrown instanceof OutOfMemoryError
+                    ? "out of memory"
+                    : thrown.getClass().getName() + Watchdog.placeOf(thrown.getStackTrace());
         }
 
         @Override

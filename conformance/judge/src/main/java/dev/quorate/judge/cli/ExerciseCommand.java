@@ -59,7 +59,9 @@ final class ExerciseCommand implements Callable<Integer> {
             console.line("Edit %s. Then run: quorate exercise %s", exercise.submission(), folder);
             return Status.OK.exitStatus();
         }
-        while (watches) {
+        // If the file is missing from the start, judge() says what to do.
+        boolean repeats = watches && Files.exists(exercise.submission());
+        while (repeats) {
             FileTime judged = saved(exercise);
             try {
                 judge(exercise);

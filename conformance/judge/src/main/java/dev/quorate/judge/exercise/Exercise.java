@@ -110,10 +110,10 @@ public record Exercise(Path folder) {
         }
     }
 
-    /** Hidden files are not sources. Emacs, for example, locks a file with the dangling link {@code .#MyRaft.java}. */
+    /** Only classes count. Editors also leave files such as {@code .#MyRaft.java} and {@code module-info.java}. */
     private static boolean isOwn(Path file) {
         String name = file.getFileName().toString();
-        return name.endsWith(".java") && !name.startsWith(".") && !isGiven(name);
+        return name.matches("\\p{javaJavaIdentifierPart}+\\.java") && Files.isRegularFile(file) && !isGiven(name);
     }
 
     /** Whether the student has not written this file. */

@@ -41,7 +41,7 @@ final class Hints {
 
     private record Link(NodeId from, NodeId to) {}
 
-    /** The links that have carried entries since their last heartbeat. Only idle ones need another. */
+    /** The links that have carried a request at their last heartbeat, or since. These may skip the next one. */
     private final Set<Link> busy = new HashSet<>();
 
     /** The commit index at a link's last heartbeat, if it was too low then. As long as it rises, it may do so in small steps. */
@@ -77,10 +77,7 @@ final class Hints {
             sent.forEach(message -> {
                 if (message instanceof Message.AppendEntries m) {
                     lawful.add(fromLog(m, after));
-                    if (!(event instanceof Event.SendAppendEntries beat
-                            && beat.peer().equals(m.to()))) {
-                        busy.add(new Link(m.from(), m.to()));
-                    }
+                    busy.add(new Link(m.from(), m.to()));
                 }
             });
         }

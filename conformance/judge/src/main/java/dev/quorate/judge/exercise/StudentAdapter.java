@@ -19,6 +19,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Gives a student's node its timers, its disk and its state machine, and tells the judge what it does. The term, the
@@ -84,11 +85,23 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
                     call(new Event.SendAppendEntries(id, peer));
                 }
             }
-        } else if ((stage != ExerciseStage.REPLICATION || host.id() == 1) && --ticksToElection == 0) {
+        } else if (hasTimer() && --ticksToElection == 0) {
             resetTimer();
             hasHeardLeader = false;
             call(new Event.Timeout(id));
         }
+    }
+
+    /** A leader may step down when it hears no majority. Followers that believe in it (§6) must then time out. */
+    private boolean hasTimer() {
+        return stage != ExerciseStage.REPLICATION
+                || host.id() == 1
+                || hasSteppedDown().get();
+    }
+
+    /** Whether any leader of this run has. */
+    private AtomicBoolean hasSteppedDown() {
+        return host.shared(AtomicBoolean.class, AtomicBoolean::new);
     }
 
     private void resetTimer() {
@@ -135,7 +148,7 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
         try {
             method.run();
             state = node.state();
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             e.setStackTrace(studentsLines(e));
             throw e;
         }
@@ -154,6 +167,9 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
             hints.compare(nodes, before, event, state, sent);
         }
         store(before);
+        if (before.role() == Role.LEADER && state.role() != Role.LEADER) {
+            hasSteppedDown().set(true);
+        }
         if (state.role() == Role.LEADER && before.role() != Role.LEADER) {
             // The judge learns of a leader from its messages, and a student's leader may wait before it sends any.
             host.send(host.id(), "leads", new RaftFacts.Heartbeat(state.currentTerm(), 0));

@@ -68,8 +68,10 @@ class ExerciseTest {
     }
 
     @Test
-    void hiddenFilesAreNotCompiled() throws IOException {
+    void onlyClassesAreCompiled() throws IOException {
         Files.writeString(folder.resolve(".#MyRaft.java"), "student@laptop.4711");
+        Files.writeString(folder.resolve("module-info.java"), "module raft {}");
+        Files.createDirectory(folder.resolve("Old.java"));
         assertPasses(Variant.PAPER, 2_000, ELECTIONS);
     }
 
@@ -171,6 +173,25 @@ class ExerciseTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(2, process.waitFor(), output);
         assertTrue(output.contains("has called System.exit at MyRaft.java:"), output);
+    }
+
+    @Test
+    void aLeaderMayStepDownAlthoughItsFollowersStillBelieveInIt() throws IOException {
+        Variant variant = Variant.of(
+                        "checks its quorum, and is sticky",
+                        "extends Node {",
+                        "$0 boolean isLed; int beats; java.util.Set<String> heard = new java.util.HashSet<>();")
+                .and("currentTerm++;", "$0 isLed = false; beats = 0; heard.clear();")
+                .and("void handleRequestVote(RequestVote m) {", "$0 if (isLed && role != Role.LEADER) return;")
+                .and("int index = m.prevLogIndex();", "$0 isLed = true;")
+                .and("int match = matchIndex.get(m.from());", "$0 heard.add(m.from());")
+                .and(
+                        "void sendAppendEntries(String peer) {",
+                        "$0 if (++beats % (10 * peers.size()) == 0) {"
+                                + " if (!isMajority(heard.size() + 1)) { role = Role.FOLLOWER; return; } heard.clear(); }");
+        assertEquals(
+                List.of(),
+                grader(variant).grade(REPLICATION, 50_000, new Hints()).report());
     }
 
     @Test

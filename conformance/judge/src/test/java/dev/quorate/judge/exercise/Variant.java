@@ -97,6 +97,13 @@ record Variant(String name, List<Patch> patches) {
                             "$0 busy.clear(); peers.forEach(this::sendAppendEntries); busy.addAll(peers);")
                     .and("void sendAppendEntries(String peer) {", "$0 if (busy.remove(peer)) return;")
                     .and("role = Role.LEADER;", "$0 busy.clear();"),
+            of(
+                            "waits a tick before it repeats a request",
+                            "extends Node {",
+                            "$0 java.util.Set<String> asked = new java.util.HashSet<>();")
+                    .and("void sendAppendEntries(String peer) {", "$0 if (asked.remove(peer)) return; asked.add(peer);")
+                    .and("role = Role.LEADER;", "$0 asked.clear();")
+                    .and("int match = matchIndex.get(m.from());", "$0 asked.remove(m.from());"),
             DECREMENT.and(ONE_ENTRY),
             of(
                             "an old message lowers commitIndex",

@@ -33,7 +33,7 @@ public final class AtomicFile {
             }
             Files.createDirectories(file.toAbsolutePath().getParent());
             // The time may run out while the pieces are made.
-            partial(file).toFile().deleteOnExit();
+            deleteOnExit(partial(file));
             writePieces(partial(file), text);
             if (Files.exists(file) && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
                 Files.setPosixFilePermissions(partial(file), Files.getPosixFilePermissions(file));
@@ -41,6 +41,14 @@ public final class AtomicFile {
             commit(file);
         } catch (IOException e) {
             throw new UncheckedIOException(file + ": cannot write the file: " + e.getMessage(), e);
+        }
+    }
+
+    private static void deleteOnExit(Path file) throws IOException {
+        try {
+            file.toFile().deleteOnExit();
+        } catch (IllegalStateException e) {
+            throw new IOException("the program is ending", e);
         }
     }
 
