@@ -112,7 +112,11 @@ final class ImpatientOperator implements MemberChanges.Cluster {
 
     private void command(SimulatedServer server) {
         MemberChanges changes = new MemberChanges(this, doing -> {}, Duration.ofDays(1));
-        int choice = random.nextInt(8);
+        long voters = members().members().stream()
+                .filter(one -> one.role() == Role.VOTER)
+                .count();
+        // With fewer than three voters, a majority is everybody.
+        int choice = random.nextInt(voters < 3 ? 2 : 0, 8);
         if (choice < 3) {
             changes.remove(server.id);
             faults.tell("servers removed", server.id + " was removed");
