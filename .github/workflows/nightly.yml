@@ -1,0 +1,48 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  last-tier:
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends git maven openjdk-17-jdk procps
+      - uses: actions/checkout@v6.0.2
+      - run: git config --global --add safe.directory "$PWD"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/full
+
+  search:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        protocol: [raft, multi-paxos, zab]
+    env:
+      PROTOCOL: ${{ matrix.protocol }}
+    steps:
+      - uses: actions/checkout@v6.0.2
+      - uses: actions/setup-java@v5.6.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      # The number of the run is a new seed each night. A failure prints the command that repeats it.
+      - run: ./quorate simulate "$PROTOCOL-complete" --walk --seed "$GITHUB_RUN_ID" --steps 10000000
+      - run: ./quorate simulate "$PROTOCOL" --replicas --seed "$GITHUB_RUN_ID" --steps 300000
+      - uses: actions/upload-artifact@v6.0.0
+        if: failure()
+        with:
+          name: failure-of-${{ matrix.protocol }}
+          path: |
+            target/*.txt
+            target/*.json*

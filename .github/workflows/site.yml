@@ -1,0 +1,30 @@
+name: site
+
+on:
+  push:
+    branches: [main]
+
+permissions:
+  contents: read
+  pages: write
+  id-token: write
+
+concurrency: site
+
+jobs:
+  course:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: github-pages
+    steps:
+      - uses: actions/checkout@v6.0.2
+      - uses: actions/setup-java@v5.6.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: ./quorate course --no-open target/site
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: target/site
+      - uses: actions/deploy-pages@v4
