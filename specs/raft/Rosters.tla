@@ -137,6 +137,7 @@ Resize(n, S) ==
     /\ UNCHANGED <<nodes, told, term, guest>>
 
 \* The operator is told that the guest is removed.  No admission that came before can undo that.  See RemovalsLast.
+\* A real leader may say so just after it was deposed.  Then its successor's unfinished admission may still win.
 Acknowledge(n) ==
     /\ nodes[n].saved.folder = Removed /\ Lasts(n, voters, "Out")
     /\ removedIn' = term

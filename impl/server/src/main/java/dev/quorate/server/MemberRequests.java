@@ -154,9 +154,14 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         if (replica.configuration().isEmpty()) {
             return membersAreFixed();
         }
-        return membership.remove(member)
-                ? new Response.Begun()
-                : new Response.Refused(Cause.NOT_NOW, "no majority of the voters has saved the members yet");
+        if (membership.remove(member)) {
+            return new Response.Begun();
+        }
+        return new Response.Refused(
+                Cause.NOT_NOW,
+                replica.configuration().get().excludes(member)
+                        ? "no majority of the voters has saved the members yet"
+                        : "server " + member + " is still in the quorum, or another change is under way");
     }
 
     private Response membersAreFixed() {

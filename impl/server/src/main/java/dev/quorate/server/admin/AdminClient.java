@@ -181,7 +181,10 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
                             : "it knows no leader; a majority of the servers must run";
                 }
             } catch (CompletionException e) {
-                why = e.getCause().getMessage();
+                // The last attempt may have had almost no time. An earlier answer says more.
+                why = why.isEmpty() || System.nanoTime() - end < 0
+                        ? e.getCause().getMessage()
+                        : why;
             }
             pause(PAUSE_MILLIS);
         }

@@ -39,7 +39,7 @@
  *
  * <p><b>How a server is replaced.</b> {@code quorate admin replace} tells one server to accept the new folder. This
  * raises the <em>generation</em> of the member. Servers tell each other what they know, and the higher generation
- * counts. The old folder is refused from then on.
+ * counts; for Raft, see below. The old folder is refused from then on.
  *
  * <p>A server never accepts a folder on the word of its owner, only on that of a member. So the folders are the identity of a
  * cluster, and two clusters with the same name refuse each other.

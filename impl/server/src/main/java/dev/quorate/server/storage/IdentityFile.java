@@ -22,9 +22,10 @@ record IdentityFile(FolderIdentity identity, long secret, long format) {
      * Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. Format 5 has
      * members that are named after their data folders. Format 6 records for how long sessions have been silent. Format 7
      * has the history that a follower of Zab is receiving. In format 8, a large command of Multi-Paxos shows that
-     * earlier slots are chosen. In format 9, snapshots and checkpoints end with a hash of their checksums.
+     * earlier slots are chosen. In format 9, snapshots and checkpoints end with a hash of their checksums. In format
+     * 10, the members have the terms in which leaders have decided on them.
      */
-    static final int FORMAT = 9;
+    static final int FORMAT = 10;
 
     private static final int OLDEST_FORMAT = 3;
 

@@ -446,9 +446,9 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 9", "format 10"));
+        Files.writeString(identity, text.replace("format 10", "format 11"));
         assertTrue(
-                refused(IDENTITY).startsWith(identity + " has format 10, but this release reads format 9; start the"));
+                refused(IDENTITY).startsWith(identity + " has format 11, but this release reads format 10; start the"));
         Files.writeString(identity, text);
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);
