@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +77,14 @@ record ClusterView(
     public boolean wasRemoved(Set<String> names) {
         Set<NodeId> named = Sets.filter(membership.heardOf(), id -> names.contains(id.name()));
         return !named.isEmpty() && named.stream().allMatch(membership::wasRemoved);
+    }
+
+    @Override
+    public Set<String> formerMembers() {
+        return membership.heardOf().stream()
+                .filter(membership::wasRemoved)
+                .map(NodeId::name)
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -138,19 +147,14 @@ record ClusterView(
                     changes.add(new NodeId(name));
                 }
             }
-            // The others no longer listen to this server once it has left.
-            leaving.stream()
-                    .sorted(Comparator.comparing(id()::equals))
-                    .map(NodeId::new)
-                    .filter(id -> !membership.wasRemoved(id) || isListed(id, client))
+            // Only the leader knows who is left to remove. It also lists those that are half added or half removed.
+            client.members().members().stream()
+                    .map(MemberStatus::id)
+                    .filter(id -> leaving.contains(id.name()))
+                    // The others no longer listen to this server once it has left.
+                    .sorted(Comparator.comparing(membership.self()::equals))
                     .forEach(changes::remove);
         });
-    }
-
-    /** The leader lists a removed server until a majority has saved the removal. */
-    private static boolean isListed(NodeId id, AdminClient client) {
-        return client.members().members().stream()
-                .anyMatch(member -> member.id().equals(id));
     }
 
     @Override

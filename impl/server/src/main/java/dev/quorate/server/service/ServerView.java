@@ -39,6 +39,11 @@ public interface ServerView {
         return false;
     }
 
+    /** The names of all removed servers. */
+    default Set<String> formerMembers() {
+        return Set.of();
+    }
+
     ReplicaStatus status();
 
     /** See {@link dev.quorate.server.replica.Turns#isImpaired}. */
@@ -72,7 +77,7 @@ public interface ServerView {
      * UnsupportedOperationException} if the protocol cannot do this, and otherwise with the reason.
      *
      * @param joining the ids of servers to add. One that is a member already is replaced, as after a lost disk
-     * @param leaving the ids of members to remove
+     * @param leaving the ids of servers to remove. Those that the leader does not list are skipped
      */
     CompletableFuture<?> change(Set<String> joining, Set<String> leaving);
 

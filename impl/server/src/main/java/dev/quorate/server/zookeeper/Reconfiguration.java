@@ -167,6 +167,8 @@ final class Reconfiguration {
             parts(request.getLeavingServers()).forEach(number -> leaving.add(id(number)));
         } else {
             leaving.addAll(members);
+            // An earlier attempt may have removed a server here, but not at a majority.
+            leaving.addAll(server.formerMembers());
             leaving.removeAll(listed);
             joining.removeIf(id -> members.contains(id) && !learners.contains(id));
         }
@@ -184,8 +186,6 @@ final class Reconfiguration {
         check(mayWrite(client), ErrorCode.NO_AUTH);
         check(learners.containsAll(observers), ErrorCode.UNIMPLEMENTED);
 
-        // An earlier attempt may have removed a server here, but not at a majority.
-        leaving.removeIf(id -> !members.contains(id) && !server.wasRemoved(Set.of(id)));
         return new Plan(joining, leaving);
     }
 
