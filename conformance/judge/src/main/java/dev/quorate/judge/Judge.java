@@ -173,10 +173,11 @@ public final class Judge {
     private <T> T watched(Function<Subject, T> work) {
         Watchdog<JudgedRun> watchdog = new Watchdog<>(patience);
         AtomicReference<T> result = new AtomicReference<>();
+        String advice = factory instanceof Program ? ". Does the program flush its output after each answer?" : "";
         try {
             watchdog.over(
                     () -> result.set(work.apply(new Subject(factory, traits(watchdog), watchdog))),
-                    (problem, run) -> new AdapterException("The adapter hangs: " + problem, run.scenario()));
+                    (problem, run) -> new AdapterException("The adapter hangs: " + problem + advice, run.scenario()));
         } catch (AdapterException e) {
             if (e.scenario.lines().isEmpty()) {
                 throw e;

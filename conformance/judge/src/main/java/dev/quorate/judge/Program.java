@@ -73,6 +73,9 @@ public final class Program implements Adapter.Factory, AutoCloseable {
         if (!pipe.isOpen()) {
             pipe.open();
             requests = 0;
+            traits = null;
+        }
+        if (traits == null) {
             JsonNode answer = ask("hello", ",\"version\":%s,\"protocol\":\"raft\"".formatted(VERSION));
             if (answer.path("version").asInt() != VERSION) {
                 throw new BadInputException(

@@ -113,6 +113,17 @@ class ProgramTest {
     }
 
     @Test
+    void anErrorInPlaceOfTheAnswerToHelloIsShown() {
+        String refuses =
+                "i=0; while read -r line; do i=$((i + 1)); echo \"{\\\"id\\\":$i,\\\"error\\\":\\\"no licence\\\"}\"; done";
+        try (Program program = new Program(List.of("sh", "-c", refuses), false)) {
+            String why = assertThrows(BadInputException.class, new Judge(program)::search)
+                    .getMessage();
+            assertTrue(why.endsWith("no licence"), why);
+        }
+    }
+
+    @Test
     void aProgramThatHangsIsEnded() throws Exception {
         Path pid = folder.resolve("pid");
         try (Program program = new Program(List.of(shell("sleep 600 & echo $! > '" + pid + "'; wait")), false)) {
