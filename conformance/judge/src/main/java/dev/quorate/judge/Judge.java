@@ -10,15 +10,16 @@ import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Rule;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Tests an implementation under random faults, and judges it by the rules of Raft:
@@ -150,8 +151,10 @@ public final class Judge {
     public Judgement search() {
         AtomicReference<Search> search = new AtomicReference<>();
         try {
-            return watched(subject ->
-                    search.updateAndGet(none -> new Search(this, subject)).run());
+            return watched(
+                    "adapter",
+                    subject -> search.updateAndGet(none -> new Search(this, subject))
+                            .run());
         } catch (BadInputException e) {
             throw search.get() == null
                     ? e
@@ -166,11 +169,16 @@ public final class Judge {
      */
     public Replayed replay(Path file) {
         String text = ModelFile.readText(file);
-        return watched(subject ->
-                Replayed.of(ScenarioText.read(file.toString(), text, subject.traits()), subject, ignored, folder));
+        // A failure must not replace the file that is being played.
+        String name = "replay-of-" + file.getFileName().toString().replaceFirst("\\.txt$", "");
+        return watched(
+                name,
+                subject -> Replayed.of(
+                        ScenarioText.read(file.toString(), text, subject.traits()), subject, ignored, folder));
     }
 
-    private <T> T watched(Function<Subject, T> work) {
+    /** @param name the name of the scenario that is saved if the adapter hangs or makes no sense */
+    private <T> T watched(String name, Function<Subject, T> work) {
         Watchdog<JudgedRun> watchdog = new Watchdog<>(patience);
         AtomicReference<T> result = new AtomicReference<>();
         String advice = factory instanceof Program ? ". Does the program flush its output after each answer?" : "";
@@ -182,7 +190,7 @@ public final class Judge {
             if (e.scenario.lines().isEmpty()) {
                 throw e;
             }
-            Path file = Example.save(folder, "adapter", ScenarioText.write(List.of(e.getMessage()), e.scenario));
+            Path file = Example.save(folder, name, ScenarioText.write(List.of(e.getMessage()), e.scenario));
             throw new BadInputException(
                     "%s%nThe events that lead to this are in %s".formatted(e.getMessage(), file), e);
         }
@@ -199,7 +207,7 @@ public final class Judge {
         };
         Subject unknown =
                 new Subject(asking, Traits.of(Traits.Delivery.DATAGRAMS).withDesign(Traits.Design.values()), watchdog);
-        startSmallestCluster(unknown);
+        startSmallestCluster(unknown, factory instanceof Program program ? program::traits : answer::get);
         Traits declared = answer.get();
         if (declared == null) {
             throw new BadInputException("The adapter makes no sense: its traits are null");
@@ -213,20 +221,31 @@ public final class Judge {
                 declared.delivery(), Set.of(used), sizes.isEmpty() ? declared.sizes() : sizes, declared.design());
     }
 
-    /** The sizes that an adapter allows are not known before one of its nodes has started. */
-    private static void startSmallestCluster(Subject subject) {
-        Optional<JudgedRun.Crash> first = Optional.empty();
+    /**
+     * An adapter need not work in a size that it does not allow. But its sizes are not known before a node has started.
+     *
+     * @param declared its traits so far; null if it has not told them
+     */
+    private void startSmallestCluster(Subject subject, Supplier<Traits> declared) {
+        List<BadInputException> failures = new ArrayList<>();
         for (int size = Traits.MIN_NODES; size <= Traits.MAX_NODES; size++) {
-            Optional<JudgedRun.Crash> crash = new JudgedRun(subject, new Setup(size, size, 0))
-                    .play(run -> {})
-                    .crash();
-            if (crash.isEmpty()) {
+            try {
+                new JudgedRun(subject, new Setup(size, size, 0))
+                        .play(run -> {})
+                        .crash()
+                        .ifPresent(crash -> {
+                            throw new BadInputException("The adapter does not start: " + crash, crash.thrown());
+                        });
                 return;
+            } catch (BadInputException e) {
+                Traits known = declared.get();
+                // A program tells its traits before its first node starts.
+                if (known == null ? factory instanceof Program : known.sizes().contains(size)) {
+                    throw e;
+                }
+                failures.add(e);
             }
-            first = first.or(() -> crash);
         }
-        throw new BadInputException(
-                "The adapter does not start: " + first.orElseThrow(),
-                first.orElseThrow().thrown());
+        throw failures.get(0);
     }
 }

@@ -89,6 +89,11 @@ public final class Program implements Adapter.Factory, AutoCloseable {
         return node;
     }
 
+    /** Its answer to hello; null if there is none. */
+    Traits traits() {
+        return traits;
+    }
+
     /** Ends the process, and those that it has started. */
     @Override
     public void close() {

@@ -1,6 +1,7 @@
 package dev.quorate.judge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -464,7 +465,10 @@ class JudgeTest {
     @Test
     void anAdapterNeedNotStartInASizeThatItDoesNotAllow() {
         Adapter.Factory onlyFive = host -> {
-            assertEquals(5, host.nodes().size());
+            assertNotEquals(3, host.nodes().size());
+            if (host.nodes().size() == 4) {
+                host.send(5, "hello", new Summary.Other("hello"));
+            }
             return new SmallRaft(host) {
                 @Override
                 public Traits traits() {
@@ -473,6 +477,20 @@ class JudgeTest {
             };
         };
         assertEquals(Status.OK, quick(onlyFive).search().status());
+    }
+
+    @Test
+    void aReplayDoesNotReplaceItsOwnFile() throws IOException {
+        Adapter.Factory wrong = host -> new SmallRaft(host) {
+            @Override
+            public void propose(String command) {
+                host.send(99, "hello", new Summary.Other("hello"));
+            }
+        };
+        String text = "judge raft with 3 nodes, 3 voters, seed 1\npropose n1 c1\ntimeout n1\n";
+        Path file = Files.writeString(folder.resolve("adapter.txt"), text);
+        assertThrows(BadInputException.class, () -> quick(wrong).replay(file));
+        assertEquals(text, Files.readString(file));
     }
 
     @Test
