@@ -1,8 +1,10 @@
 package dev.quorate.toolkit.cli;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.suite.cli.Inputs;
 import dev.quorate.toolkit.start.StarterProject;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,7 +29,7 @@ final class InitCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            StarterProject.create(folder, System.out);
+            StarterProject.create(folder, Optional.of(Inputs.home().toAbsolutePath()), System.out);
         } catch (IllegalArgumentException e) {
             throw new BadInputException(e.getMessage(), e);
         }

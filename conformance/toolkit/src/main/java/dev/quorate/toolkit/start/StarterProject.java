@@ -1,5 +1,8 @@
 package dev.quorate.toolkit.start;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -7,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A small Maven project whose test checks a Java class against a TLA+ spec. */
 public final class StarterProject {
@@ -31,7 +35,7 @@ public final class StarterProject {
             System.exit(2);
         }
         try {
-            create(Path.of(arguments.length == 1 ? "." : arguments[1]), System.out);
+            create(Path.of(arguments.length == 1 ? "." : arguments[1]), Optional.empty(), System.out);
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.exit(2);
@@ -41,32 +45,61 @@ public final class StarterProject {
     /**
      * Writes the project into a folder, and prints what to do next.
      *
+     * @param home the folder of Quorate, from which the project gets the toolkit: a release has it in a Maven
+     *     repository, and a clone can install it. Empty if Maven has the toolkit already
      * @throws IllegalArgumentException if one of the files exists already. Then nothing is written
      */
-    public static void create(Path folder, PrintStream out) {
+    public static void create(Path folder, Optional<Path> home, PrintStream out) {
         for (String file : FILES) {
             if (Files.exists(folder.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
                 throw new IllegalArgumentException(folder.resolve(file) + " exists already. Choose another folder.");
             }
         }
+        Optional<Path> repository = home.map(each -> each.resolve("maven")).filter(Files::isDirectory);
         for (String file : FILES) {
-            copy(file, folder.resolve(file));
+            copy(file, folder.resolve(file), file.equals("pom.xml") ? repository : Optional.empty());
             out.println("wrote " + folder.resolve(file).normalize());
         }
         out.println();
         out.println("Next:");
+        if (home.isPresent() && repository.isEmpty()) {
+            out.println("    mvn -B -q -f " + quoted(home.get().resolve("pom.xml"))
+                    + " install -Dquick -Dmaven.test.skip -pl conformance/toolkit -am");
+        }
         if (!folder.normalize().toString().isEmpty()) {
-            out.println("    cd " + folder);
+            out.println("    cd " + quoted(folder));
         }
         out.println("    mvn test");
     }
 
-    private static void copy(String file, Path target) {
+    /** The path as one word for a POSIX shell. */
+    private static String quoted(Path path) {
+        String text = path.toString();
+        return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    private static void copy(String file, Path target, Optional<Path> repository) {
         try (InputStream content = StarterProject.class.getResourceAsStream(file)) {
+            String text = new String(content.readAllBytes(), UTF_8);
             Files.createDirectories(target.getParent());
-            Files.copy(content, target);
+            Files.writeString(
+                    target, repository.map(each -> withRepository(text, each)).orElse(text), CREATE_NEW);
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot write " + target + ": " + e, e);
         }
+    }
+
+    private static String withRepository(String pom, Path repository) {
+        return pom.replace(
+                "  <dependencies>", """
+                  <repositories>
+                    <repository>
+                      <id>quorate</id>
+                      <url>%s</url>
+                    </repository>
+                  </repositories>
+
+                  <dependencies>\
+                """.formatted(repository.toUri().toString().replace("&", "&amp;")));
     }
 }

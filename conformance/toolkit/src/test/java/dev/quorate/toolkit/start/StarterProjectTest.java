@@ -2,6 +2,7 @@ package dev.quorate.toolkit.start;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,13 +12,14 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code FirstProjectTest} of the suite also builds the project with Maven. */
+/** {@link FirstProjectTest} and the check of a release also build the project with Maven. */
 class StarterProjectTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
@@ -25,7 +27,7 @@ class StarterProjectTest {
     private Path folder;
 
     private void create(Path project) {
-        StarterProject.create(project, new PrintStream(printed, true, UTF_8));
+        StarterProject.create(project, Optional.empty(), new PrintStream(printed, true, UTF_8));
     }
 
     @Test
@@ -39,6 +41,32 @@ class StarterProjectTest {
             }
         }
         assertTrue(printed.toString(UTF_8).endsWith("mvn test" + System.lineSeparator()), printed::toString);
+    }
+
+    @Test
+    void fromACloneTheNextStepInstallsTheToolkit() {
+        Path clone = folder.resolve("my clone");
+        StarterProject.create(folder.resolve("it's"), Optional.of(clone), new PrintStream(printed, true, UTF_8));
+        assertEquals(
+                List.of(
+                        "Next:",
+                        "    mvn -B -q -f '" + clone
+                                + "/pom.xml' install -Dquick -Dmaven.test.skip -pl conformance/toolkit -am",
+                        "    cd '" + folder + "/it'\\''s'",
+                        "    mvn test"),
+                printed.toString(UTF_8)
+                        .lines()
+                        .dropWhile(line -> !line.equals("Next:"))
+                        .toList());
+    }
+
+    @Test
+    void fromAReleaseTheProjectUsesItsRepository() throws IOException {
+        Files.createDirectories(folder.resolve("a & b/maven"));
+        StarterProject.create(folder, Optional.of(folder.resolve("a & b")), new PrintStream(printed, true, UTF_8));
+        String pom = Files.readString(folder.resolve("pom.xml"));
+        assertTrue(pom.contains("<url>" + folder.toUri() + "a%20&amp;%20b/maven/</url>"), pom);
+        assertFalse(printed.toString(UTF_8).contains("install"), printed::toString);
     }
 
     @Test
