@@ -69,7 +69,12 @@
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
       -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dquorate.shortRuns=true
     </surefire.jvm>
-    <!-- The source files that the published Javadoc of a library describes: those that its users call. -->
+    <!--
+      A library that a release publishes sets the next two, and may set the third: the source files that its users
+      call, and that its Javadoc describes. conformance/release/README.md lists them.
+    -->
+    <internal>true</internal>
+    <module.name/>
     <javadoc.files>**</javadoc.files>
     <!-- The first of the three tiers of tests, which conformance/README.md describes. Profiles choose the others. -->
     <surefire.groups>any() | none()</surefire.groups>
@@ -448,6 +453,9 @@
                 <!-- So that the command line knows its version. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>
@@ -611,6 +619,11 @@
     <profile>
       <!-- Adds to each library what Maven Central demands: sources, Javadoc, a POM without parents. And a bill of materials. -->
       <id>release</id>
+      <properties>
+        <maven.deploy.skip>${internal}</maven.deploy.skip>
+        <maven.javadoc.skip>${internal}</maven.javadoc.skip>
+        <maven.source.skip>${internal}</maven.source.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -682,6 +695,9 @@
                 <goals>
                   <goal>makeAggregateBom</goal>
                 </goals>
+                <configuration>
+                  <skipNotDeployed>false</skipNotDeployed>
+                </configuration>
               </execution>
             </executions>
           </plugin>

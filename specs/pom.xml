@@ -11,6 +11,11 @@
   <name>Quorate specs</name>
   <description>The TLA+ modules and models, as a jar of resources for those who refine them</description>
 
+  <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.specs</module.name>
+  </properties>
+
   <build>
     <resources>
       <resource>

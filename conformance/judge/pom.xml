@@ -12,6 +12,8 @@
   <description>Tests anybody's Raft by the rules that every Raft must keep</description>
 
   <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.judge</module.name>
     <javadoc.files>dev/quorate/judge/*.java,dev/quorate/judge/adapter/*.java,dev/quorate/judge/rules/*.java</javadoc.files>
   </properties>
 

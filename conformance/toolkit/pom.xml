@@ -12,6 +12,8 @@
   <description>Checks Java code against a TLA+ spec</description>
 
   <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.toolkit</module.name>
     <javadoc.files>dev/quorate/toolkit/*.java,dev/quorate/toolkit/driver/*.java</javadoc.files>
   </properties>
 

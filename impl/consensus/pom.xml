@@ -12,6 +12,8 @@
   <description>Protocol cores: pure step functions, one method for each action of the spec</description>
 
   <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.consensus</module.name>
     <javadoc.files>dev/quorate/core/*.java,dev/quorate/kv/*.java</javadoc.files>
   </properties>
 

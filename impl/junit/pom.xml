@@ -11,6 +11,11 @@
   <name>Quorate for JUnit</name>
   <description>Starts a cluster for etcd's or ZooKeeper's clients inside a test, and kills, pauses and partitions it</description>
 
+  <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.junit</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- Optional, because the jar contains it, and the next one. -->

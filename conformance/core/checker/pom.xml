@@ -12,6 +12,8 @@
   <description>A model in, a verdict out: TLC, our corrections of it, and the engine</description>
 
   <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.checker</module.name>
     <javadoc.files>dev/quorate/checker/value/*.java</javadoc.files>
   </properties>
 

@@ -12,6 +12,8 @@
   <description>Code against a spec: steps, traces, logs, simulation and scenarios</description>
 
   <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.harness</module.name>
     <javadoc.files>dev/quorate/harness/binding/*.java</javadoc.files>
   </properties>
 

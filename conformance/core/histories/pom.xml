@@ -12,6 +12,8 @@
   <description>Decides whether a recorded history is linearizable; needs nothing else of Quorate</description>
 
   <properties>
+    <internal>false</internal>
+    <module.name>dev.quorate.histories</module.name>
     <mutants.classes>*</mutants.classes>
   </properties>
 
