@@ -37,6 +37,7 @@ public final class SnapshotStore {
     private static final String WRITTEN = "written";
     private static final String RECEIVED = "received";
 
+    private final Path data;
     private final Folder folder;
     private final Pace pace;
     private final LongAdder pieces = new LongAdder();
@@ -52,8 +53,9 @@ public final class SnapshotStore {
 
     private final Set<FileStream> loading = ConcurrentHashMap.newKeySet();
 
-    private SnapshotStore(Folder folder, Pace pace) {
-        this.folder = folder;
+    private SnapshotStore(Disk disk, Path data, Pace pace) {
+        this.data = data;
+        folder = new Folder(disk, data.resolve(FOLDER));
         this.pace = pace;
     }
 
@@ -64,7 +66,7 @@ public final class SnapshotStore {
      * @throws DiskException if the disk fails
      */
     public static SnapshotStore open(Disk disk, Path data, Pace pace) {
-        SnapshotStore store = new SnapshotStore(new Folder(disk, data.resolve(FOLDER)), pace);
+        SnapshotStore store = new SnapshotStore(disk, data, pace);
         try {
             disk.createFolders(store.folder.path());
             for (String name : store.folder.names()) {
@@ -89,7 +91,7 @@ public final class SnapshotStore {
      * @throws DiskException if the snapshot is missing or damaged
      */
     public static <S> SnapshotFile<S> read(Disk disk, Path data, Machine<S, ?> machine, SnapshotReference snapshot) {
-        SnapshotStore store = new SnapshotStore(new Folder(disk, data.resolve(FOLDER)), Pace.UNLIMITED);
+        SnapshotStore store = new SnapshotStore(disk, data, Pace.UNLIMITED);
         store.present.add(snapshot.command());
         return store.read(machine, snapshot);
     }
@@ -243,8 +245,7 @@ public final class SnapshotStore {
     public <S> SnapshotFile<S> read(Machine<S, ?> machine, SnapshotReference snapshot) {
         Path file = folder.file(name(snapshot));
         if (!has(List.of(snapshot.command()))) {
-            throw DiskException.missing(
-                    folder.path().getParent(), "its records refer to the snapshot " + file + ", which does not exist");
+            throw DiskException.missing(data, "its records refer to the snapshot " + file + ", which does not exist");
         }
         try (FileStream in = folder.stream(name(snapshot))) {
             SnapshotFile<S> read = load(machine, in, file);
