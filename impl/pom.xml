@@ -17,10 +17,17 @@
     <module>testing</module>
   </modules>
 
+  <dependencies>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+  </dependencies>
+
   <profiles>
     <profile>
       <!-- Maven fetches a plugin even if it is skipped. -->
-      <id>format</id>
+      <id>checks</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -31,6 +38,36 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <!--
+              NullAway checks the main code; tests may pass null on purpose. It works only with an Error Prone that is
+              on the same path, so these compilations do not use the one that the others share.
+            -->
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerId>javac</compilerId>
+                  <compilerArgs combine.children="append">
+                    <arg>${lint.nullness}</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths combine.children="append">
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${errorprone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -63,7 +63,13 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    CORE, "java.lang", "java.util", "java.util.function", "java.util.stream", "org.pcollections");
+                    CORE,
+                    "java.lang",
+                    "java.util",
+                    "java.util.function",
+                    "java.util.stream",
+                    "org.jspecify.annotations",
+                    "org.pcollections");
 
     /** Clocks, threads, randomness, I/O, logging and reflection live in packages that are not listed here. */
     @ArchTest
@@ -80,6 +86,7 @@ class ArchitectureTest {
                     "java.util",
                     "java.util.function",
                     "java.util.stream",
+                    "org.jspecify.annotations",
                     "org.pcollections");
 
     /** Impure classes in the packages that are allowed. */

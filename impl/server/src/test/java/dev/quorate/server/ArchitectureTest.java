@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 @AnalyzeClasses(packages = "dev.quorate.server", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String CORE = "dev.quorate.core..";
+    private static final String NULLNESS = "org.jspecify.annotations";
     private static final String DISK = "dev.quorate.server.storage..";
 
     @ArchTest
@@ -29,7 +30,7 @@ class ArchitectureTest {
             .resideInAPackage(DISK)
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage(DISK, "java..");
+            .resideInAnyPackage(DISK, NULLNESS, "java..");
 
     /** Any package may encode values, so the encoder only depends on the core's names. */
     @ArchTest
@@ -38,7 +39,7 @@ class ArchitectureTest {
             .resideInAPackage("dev.quorate.server.wire..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.quorate.server.wire..", CORE, "java..");
+            .resideInAnyPackage("dev.quorate.server.wire..", CORE, NULLNESS, "java..");
 
     /** The network carries payloads without knowing what they mean. */
     @ArchTest
@@ -50,6 +51,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.quorate.server.peers..",
                     CORE,
+                    NULLNESS,
                     "java..",
                     "javax..",
                     "com.sun.management",
