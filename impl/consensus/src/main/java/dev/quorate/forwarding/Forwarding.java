@@ -51,6 +51,7 @@ import org.pcollections.TreePSet;
  * the same order, and the spec says why each is safe. In each method, {@code n} is the node, {@code s} is its state, and
  * {@code v} is what it knows of the replicated state.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class Forwarding implements Protocol<Node, Event, Message> {
     /** The most sessions in a renewal, so that it fits into a log entry. The others wait for the next one. */
     private static final int MAX_RENEWED = 50_000;

@@ -31,6 +31,7 @@ import org.pcollections.PSortedMap;
  * one, but it must not repeat its last request there, because that request may have taken effect. A server must accept
  * only these two kinds of entries from clients.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class StateMachine {
     private final int maxSessions;
 

@@ -6,4 +6,7 @@
  * <p>Read {@link dev.quorate.kv.StateMachine} beside {@code specs/abstract/Sessions.tla}. {@link dev.quorate.kv.Entry}
  * describes the commands in the log. The store works with any protocol and depends on none.
  */
+@NullMarked
 package dev.quorate.kv;
+
+import org.jspecify.annotations.NullMarked;

@@ -5,4 +5,7 @@
  *
  * <p>This package holds what they share: ballot numbers, votes, and the learner.
  */
+@NullMarked
 package dev.quorate.paxos;
+
+import org.jspecify.annotations.NullMarked;

@@ -35,6 +35,7 @@ import java.util.TreeSet;
  * <p>Source: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm" (USENIX ATC 2014,
  * extended version); § refers to its sections. The spec's header lists the differences from the paper.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class Raft implements Protocol<Node, Event, Message> {
     private final Set<NodeId> nodes;
 

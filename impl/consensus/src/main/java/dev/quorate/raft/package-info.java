@@ -3,4 +3,7 @@
  * {@code specs/raft/Raft.tla}; both have the same actions in the same order. For snapshots, membership changes and fast
  * reads, continue with {@link dev.quorate.raft.complete}.
  */
+@NullMarked
 package dev.quorate.raft;
+
+import org.jspecify.annotations.NullMarked;

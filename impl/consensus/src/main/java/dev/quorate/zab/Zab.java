@@ -40,6 +40,7 @@ import java.util.TreeSet;
  * <p>Source: F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN
  * 2011). Comments refer to the steps in its section IV. The spec's header lists the differences from the paper.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class Zab implements Protocol<Node, Event, Message> {
     private final Set<NodeId> nodes;
 

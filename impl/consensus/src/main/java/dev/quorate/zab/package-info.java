@@ -6,4 +6,7 @@
  * Then the leader broadcasts transactions ({@link dev.quorate.zab.complete}). A whole server, which does both, is in
  * {@link dev.quorate.zab.zookeeper}.
  */
+@NullMarked
 package dev.quorate.zab;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.quorate.etcd;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.summary.Hash;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -40,7 +42,11 @@ public record Connections(long opened, PSortedMap<Long, Long> numbers, long dige
     }
 
     boolean isNext(long connection, long number) {
-        return numbers.get(connection) + 1 == number;
+        return last(connection) + 1 == number;
+    }
+
+    private long last(long connection) {
+        return requireNonNull(numbers.get(connection));
     }
 
     Connections submitted(long connection, long number) {
@@ -52,7 +58,7 @@ public record Connections(long opened, PSortedMap<Long, Long> numbers, long dige
     }
 
     private Connections without(long connection) {
-        return new Connections(opened, numbers.minus(connection), digest - digest(connection, numbers.get(connection)));
+        return new Connections(opened, numbers.minus(connection), digest - digest(connection, last(connection)));
     }
 
     private static long digest(long connection, long number) {

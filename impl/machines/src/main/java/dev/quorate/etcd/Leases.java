@@ -1,5 +1,7 @@
 package dev.quorate.etcd;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.Hash;
 import java.util.Optional;
@@ -42,7 +44,13 @@ public record Leases(
 
     /** The leases without one that exists. */
     public Leases end(long id) {
-        return new Leases(byId.minus(id), keeper, term, stamp, silent.without(id), digest - digest(id, byId.get(id)));
+        return new Leases(
+                byId.minus(id),
+                keeper,
+                term,
+                stamp,
+                silent.without(id),
+                digest - digest(id, requireNonNull(byId.get(id))));
     }
 
     public Leases keep(long newKeeper) {

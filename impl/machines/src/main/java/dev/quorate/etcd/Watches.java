@@ -1,5 +1,7 @@
 package dev.quorate.etcd;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -63,7 +65,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
         if (!byId.containsKey(id)) {
             return this;
         }
-        String key = byId.get(id).keys().key();
+        String key = stored(id).keys().key();
         PSet<W> others = of(key).minus(id);
         return new Watches<>(
                 revision,
@@ -74,7 +76,11 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
 
     /** A watch that is here, as far as it has got. */
     public Watch get(W id) {
-        return byId.get(id).reached(revision);
+        return stored(id).reached(revision);
+    }
+
+    private Watch stored(W id) {
+        return requireNonNull(byId.get(id));
     }
 
     private PSet<W> of(String key) {
@@ -118,7 +124,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
         List<String> keys = events.stream().map(Event::key).sorted().toList();
         Set<W> concerned = new LinkedHashSet<>();
         for (W id : ranges) {
-            KeyRange range = byId.get(id).keys();
+            KeyRange range = stored(id).keys();
             int found = Collections.binarySearch(keys, range.key());
             int first = found >= 0 ? found : -found - 1;
             if (first < keys.size() && range.contains(keys.get(first))) {
@@ -129,7 +135,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
     }
 
     private void add(Map<W, List<Event>> events, W id, Event event) {
-        Watch watch = byId.get(id);
+        Watch watch = stored(id);
         if (event.revision() >= watch.next() && watch.keys().contains(event.key())) {
             events.computeIfAbsent(id, none -> new ArrayList<>()).add(event);
         }
@@ -140,7 +146,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
      * one. There is none if a watch is behind, or waits for a future revision.
      */
     public OptionalLong progress(Collection<W> ids) {
-        return ids.stream().allMatch(id -> byId.containsKey(id) && byId.get(id).next() <= revision + 1)
+        return ids.stream().allMatch(id -> byId.containsKey(id) && stored(id).next() <= revision + 1)
                 ? OptionalLong.of(revision)
                 : OptionalLong.empty();
     }

@@ -9,4 +9,7 @@
  * dev.quorate.etcd.Submission}). It answers reads from its own state ({@link dev.quorate.etcd.Reads}), and so needs no log
  * entry for them.
  */
+@NullMarked
 package dev.quorate.etcd;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.quorate.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.zookeeper.Lifetime.Ephemeral;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +57,7 @@ public record Node(
 
     /** This znode after a child was deleted. */
     Node delete(String name, long zxid) {
-        Node child = children.get(name);
+        Node child = requireNonNull(children.get(name));
         Summary sum = withoutCounts().plus(Summary.of(created, zxid)).minus(child.summary.named(name));
         return new Node(content, contentDigest, created, zxid, children.minus(name), sum);
     }

@@ -1,5 +1,7 @@
 package dev.quorate.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.Hash;
 import java.util.Optional;
@@ -26,7 +28,8 @@ public record Sessions(PSortedMap<Long, Session> byId, long keeper, long term, S
     }
 
     public Sessions with(long id, Session session) {
-        boolean moves = silent.since().containsKey(id) && byId.get(id).connection() != session.connection();
+        boolean moves =
+                silent.since().containsKey(id) && requireNonNull(byId.get(id)).connection() != session.connection();
         return new Sessions(
                 byId.plus(id, session),
                 keeper,

@@ -7,4 +7,7 @@
  * that any server answers from its own copy, and {@link dev.quorate.zookeeper.Watches} the events that it sends to its
  * clients.
  */
+@NullMarked
 package dev.quorate.zookeeper;
+
+import org.jspecify.annotations.NullMarked;

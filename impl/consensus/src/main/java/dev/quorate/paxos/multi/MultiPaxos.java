@@ -38,6 +38,7 @@ import java.util.TreeSet;
  * <p>Source: L. Lamport, "Paxos Made Simple" (2001); § refers to its sections. The spec's header lists the differences
  * from the paper.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class MultiPaxos implements Protocol<Node, Event, Message> {
     /** A command that changes nothing. A new leader fills gaps in the log with it; clients never send it. */
     public static final Command NO_OP = new Command("NoOp");

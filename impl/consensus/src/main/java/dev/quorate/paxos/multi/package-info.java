@@ -3,4 +3,7 @@
  * {@link dev.quorate.paxos.multi.MultiPaxos} beside {@code specs/paxos/MultiPaxos.tla}; both have the same actions in the
  * same order. For heartbeats, snapshots and fast reads, continue with {@link dev.quorate.paxos.multi.complete}.
  */
+@NullMarked
 package dev.quorate.paxos.multi;
+
+import org.jspecify.annotations.NullMarked;

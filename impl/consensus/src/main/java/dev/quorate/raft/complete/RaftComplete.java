@@ -43,6 +43,7 @@ import java.util.stream.LongStream;
  * <p>Source: D. Ongaro, "Consensus: Bridging Theory and Practice" (thesis, Stanford 2014). § refers to sections of the
  * Raft paper, which is chapter 3 of the thesis. The specs explain the differences.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class RaftComplete implements Protocol<Node, Event, Message> {
     private final Configuration initial;
     private final int maxBatch;

@@ -1,5 +1,7 @@
 package dev.quorate.raft.complete;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.raft.complete.Message.AppendEntriesReply;
 import java.util.HashMap;
@@ -92,6 +94,10 @@ final class RaftFlowControl {
         return next(leader, p) <= leader.log().snapshot().lastIndex();
     }
 
+    private static long match(Node leader, NodeId p) {
+        return requireNonNull(leader.leading().matchIndex().get(p));
+    }
+
     private static long next(Node leader, NodeId p) {
         return leader.leading().nextIndex().getOrDefault(p, Long.MAX_VALUE);
     }
@@ -110,9 +116,8 @@ final class RaftFlowControl {
         if (search != null) {
             return search.isDue();
         }
-        long last =
-                Math.min(leader.log().lastIndex(), leader.leading().matchIndex().get(p) + window);
-        return leader.leading().nextIndex().get(p) <= last && RaftComplete.mayGetEntries(leader, p);
+        long last = Math.min(leader.log().lastIndex(), match(leader, p) + window);
+        return requireNonNull(leader.leading().nextIndex().get(p)) <= last && RaftComplete.mayGetEntries(leader, p);
     }
 
     /** Whether leader n has more for member p, and p can take it without filling its memory. */
@@ -123,8 +128,7 @@ final class RaftFlowControl {
     }
 
     private static boolean isFull(Node leader, NodeId p) {
-        return ByteLimits.DEFAULT.isFull(
-                leader.log(), leader.leading().matchIndex().get(p), next(leader, p));
+        return ByteLimits.DEFAULT.isFull(leader.log(), match(leader, p), next(leader, p));
     }
 
     private Set<NodeId> installing(NodeId n) {

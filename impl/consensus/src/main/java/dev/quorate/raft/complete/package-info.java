@@ -3,4 +3,7 @@
  * and reads without a log entry. Read {@link dev.quorate.raft.Raft} first, then
  * {@link dev.quorate.raft.complete.RaftComplete} beside {@code specs/raft/RaftComplete.tla}.
  */
+@NullMarked
 package dev.quorate.raft.complete;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,4 +3,7 @@
  * for a limited time. Read {@link dev.quorate.replication.dnscache.DnsCache} beside
  * {@code specs/replication/DnsCache.tla}.
  */
+@NullMarked
 package dev.quorate.replication.dnscache;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.quorate.replication.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import java.util.Map;
 
@@ -38,7 +40,7 @@ public sealed interface Stamp {
             boolean isLess = false;
             for (Map.Entry<NodeId, Integer> entry : counts.entrySet()) {
                 int count = entry.getValue();
-                int otherCount = others.get(entry.getKey());
+                int otherCount = requireNonNull(others.get(entry.getKey()));
                 if (count > otherCount) {
                     return false;
                 }

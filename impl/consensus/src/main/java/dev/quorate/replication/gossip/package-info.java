@@ -4,4 +4,7 @@
  * {@link dev.quorate.replication.gossip.Versioning} has two ways to decide which version is newer; their spec is
  * {@code Versions.tla}.
  */
+@NullMarked
 package dev.quorate.replication.gossip;
+
+import org.jspecify.annotations.NullMarked;

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * spec, in the same order. In each method, {@code n} is the node and {@code s} is its state. The spec's header names
  * the sources and explains our choices where they leave something open.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class MajorityRegister implements Protocol<Node, Event, Message> {
     private final Set<NodeId> nodes;
 

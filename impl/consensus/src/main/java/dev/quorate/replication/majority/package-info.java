@@ -4,4 +4,7 @@
  * {@link dev.quorate.replication.majority.MajorityRegister} beside {@code specs/replication/MajorityRegister.tla};
  * {@link dev.quorate.replication.abd} adds the timestamps.
  */
+@NullMarked
 package dev.quorate.replication.majority;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,4 +3,7 @@
  * Acknowledged commands can be lost if a running node is mistaken for a dead one. Read
  * {@link dev.quorate.replication.primarybackup.PrimaryBackup} beside {@code specs/replication/PrimaryBackup.tla}.
  */
+@NullMarked
 package dev.quorate.replication.primarybackup;
+
+import org.jspecify.annotations.NullMarked;

@@ -60,6 +60,7 @@ import java.util.function.UnaryOperator;
  * <p>Source: F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN
  * 2011). Comments refer to the steps in its section IV. The spec's header lists the differences from the paper.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class ZabComplete implements Protocol<Node, Event, Message> {
     /** A command of this many bytes is large. So a batch of 32 has less than 2 MiB before its last command. */
     private static final int LARGE = 1 << 16;

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Computes one step of a ZooKeeper server, which may consist of several steps of Zab and of the election. */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class ServerTransition {
     private static final String ZAB = "zab-complete";
     public static final String ELECTION = "fast-leader-election";

@@ -3,6 +3,7 @@ package dev.quorate.zab.zookeeper;
 import static dev.quorate.core.Sets.filter;
 import static dev.quorate.core.Sets.minus;
 import static dev.quorate.core.Sets.plus;
+import static java.util.Objects.requireNonNull;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Quorum;
@@ -43,15 +44,15 @@ final class SurvivingClique {
      * @param reports the last report of each other server that n hears
      */
     static Optional<Set<NodeId>> of(NodeId n, long failures, Map<NodeId, Connectivity> reports, Set<NodeId> servers) {
-        Set<NodeId> linked =
-                filter(reports.keySet(), p -> reports.get(p).heard().contains(n));
+        Set<NodeId> linked = filter(
+                reports.keySet(), p -> requireNonNull(reports.get(p)).heard().contains(n));
         return Stream.concat(
                         Stream.of(failures),
                         reports.values().stream().map(Connectivity::failures).filter(more -> more > failures))
                 .distinct()
                 .sorted()
-                .flatMap(limit ->
-                        largest(n, filter(linked, p -> reports.get(p).failures() <= limit), reports, servers).stream())
+                .map(limit -> filter(linked, p -> requireNonNull(reports.get(p)).failures() <= limit))
+                .flatMap(others -> largest(n, others, reports, servers).stream())
                 .findFirst();
     }
 
@@ -63,7 +64,7 @@ final class SurvivingClique {
         }
         for (NodeId p : others) {
             for (NodeId q : others) {
-                if (!p.equals(q) && !reports.get(p).heard().contains(q)) {
+                if (!p.equals(q) && !requireNonNull(reports.get(p)).heard().contains(q)) {
                     return Stream.of(p, q)
                             .flatMap(left -> largest(n, minus(others, left), reports, servers).stream())
                             .max(ORDER);

@@ -46,6 +46,7 @@ import java.util.stream.Collectors;
  * Chandra, R. Griesemer, J. Redstone, "Paxos Made Live" (2007; PML); R. van Renesse, D. Altinbuken, "Paxos Made
  * Moderately Complex" (2015). The spec's header lists the differences from the papers.
  */
+@SuppressWarnings("NullAway") // Its maps are the spec's functions, read only within their domains.
 public final class MultiPaxosComplete implements Protocol<Node, Event, Message> {
     /** A command that changes nothing. A new leader fills gaps in the log with it; clients never send it. */
     public static final Command NO_OP = new Command("NoOp");

@@ -4,4 +4,7 @@
  * {@link dev.quorate.paxos.multi.complete.MultiPaxosComplete} beside {@code specs/paxos/MultiPaxosComplete.tla}; both have the same actions in the
  * same order.
  */
+@NullMarked
 package dev.quorate.paxos.multi.complete;
+
+import org.jspecify.annotations.NullMarked;
