@@ -1,5 +1,7 @@
 package dev.quorate.junit;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.quorate.core.NodeId;
@@ -122,7 +124,8 @@ final class RunningCluster {
         InetSocketAddress own = peers.get(self - 1);
         Map<NodeId, InetSocketAddress> members = new TreeMap<>();
         all().forEach(to -> members.put(
-                id(to), to == self ? own : links.get(new Link(self, to)).address()));
+                id(to),
+                to == self ? own : requireNonNull(links.get(new Link(self, to))).address()));
         return settings.apply(ServerConfig.of(id(self), members, folder.resolve(id(self).name()), protocol, own));
     }
 
@@ -226,11 +229,15 @@ final class RunningCluster {
                 .filter(side -> 2 * side.size() > peers.size())
                 .findFirst()
                 .orElseThrow(() -> failure("there can be no leader, because no majority of the servers is connected"));
-        starting.removeIf(number ->
-                majority.contains(number) && admitsClients(nodes.get(number).server()));
+        starting.removeIf(number -> majority.contains(number) && admitsClients(server(number)));
         return majority.stream()
                 .filter(leader -> majority.stream().allMatch(number -> follows(number, leader)))
                 .findFirst();
+    }
+
+    /** A server that is not killed. */
+    private Server server(int number) {
+        return requireNonNull(nodes.get(number)).server();
     }
 
     private List<Integer> reachedBy(int from) {
@@ -240,8 +247,7 @@ final class RunningCluster {
     }
 
     private boolean follows(int number, int leader) {
-        return !starting.contains(number)
-                && nodes.get(number).server().status().leader().equals(Optional.of(id(leader)));
+        return !starting.contains(number) && server(number).status().leader().equals(Optional.of(id(leader)));
     }
 
     /** etcd's port lets early requests wait. ZooKeeper's turns a client away, which then sleeps for up to a second. */
@@ -273,7 +279,7 @@ final class RunningCluster {
         } else if (paused.contains(number)) {
             return "paused";
         }
-        Server server = nodes.get(number).server();
+        Server server = server(number);
         return ("reaches " + reachedBy(number) + ", and "
                         + server.status()
                                 .leader()

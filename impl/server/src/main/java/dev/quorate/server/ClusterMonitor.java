@@ -22,6 +22,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the whole cluster, for the page that shows it. It asks the other servers for their status as a client does, and
@@ -46,7 +47,11 @@ final class ClusterMonitor implements AutoCloseable {
     private record Election(long time, long term, String leader) {}
 
     /** A member on the page. It has either a status or an error. */
-    private record Shown(String id, String address, Map<String, Object> status, String error) {}
+    private record Shown(
+            String id,
+            String address,
+            @Nullable Map<String, Object> status,
+            @Nullable String error) {}
 
     ClusterMonitor(ServerParts server) throws IOException {
         this.server = server;
@@ -97,7 +102,7 @@ final class ClusterMonitor implements AutoCloseable {
                         .thenCompose(others::status);
         return asked.handle((standing, why) -> why == null
                 ? new Shown(id.name(), address, json(standing), null)
-                : new Shown(id.name(), address, null, why.getCause().getMessage()));
+                : new Shown(id.name(), address, null, AdminClient.reason(why)));
     }
 
     private static Map<String, Object> json(ServerStatus standing) {

@@ -122,7 +122,7 @@ public final class Server implements AutoCloseable {
             undo.clear();
             return server;
         } catch (IOException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         } finally {
             undo.forEach(Runnable::run);
         }
@@ -195,8 +195,7 @@ public final class Server implements AutoCloseable {
 
     /** Where clients on other machines reach a port of this server. */
     private String advertised(InetSocketAddress port) {
-        InetSocketAddress host =
-                port.getAddress().isAnyLocalAddress() ? config.members().get(config.id()) : port;
+        InetSocketAddress host = port.getAddress().isAnyLocalAddress() ? config.ownAddress() : port;
         return Addresses.text(InetSocketAddress.createUnresolved(host.getHostString(), port.getPort()));
     }
 

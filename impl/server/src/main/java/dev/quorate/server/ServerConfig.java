@@ -1,5 +1,7 @@
 package dev.quorate.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.server.backup.ClusterKind;
 import dev.quorate.server.etcd.EtcdMachine;
@@ -77,6 +79,11 @@ public record ServerConfig(
                 Optional.empty(),
                 Replica.Options.DEFAULT,
                 Tracing.none());
+    }
+
+    /** The address of this server among the members. */
+    public InetSocketAddress ownAddress() {
+        return requireNonNull(members.get(id));
     }
 
     /** A copy with other replica limits. */

@@ -1,5 +1,7 @@
 package dev.quorate.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.admin.Addresses;
@@ -111,7 +113,7 @@ public final class ServerParts {
             participant = new Participant(membership, mailbox, silent(), this::begin);
         } catch (DiskException | DiskFullException e) {
             storage.close();
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
         members = new MemberRequests(membership, participant, membership::connected);
         BackupRequests backups =
@@ -164,7 +166,7 @@ public final class ServerParts {
             reportLoss(config, storage.recovered());
             return storage;
         } catch (DiskException | DiskFullException | IllegalArgumentException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 
@@ -183,8 +185,7 @@ public final class ServerParts {
     }
 
     private Membership restoreMembership() {
-        Member own = new Member(
-                0, storage.identity(), Addresses.text(config.members().get(config.id())), 0);
+        Member own = new Member(0, storage.identity(), Addresses.text(config.ownAddress()), 0);
         Optional<Roster> saved = storage.members().map(Roster::decode);
         if (saved.isEmpty() && storage.recovered().last() > 0) {
             throw new DiskException("data folder " + config.data() + " has a log, but no file 'members';"
@@ -230,12 +231,12 @@ public final class ServerParts {
             return begin(roster, adapter(roster.founders()));
         } catch (DiskFullException e) {
             // There is no replica yet that could take a turn back.
-            throw new DiskException(e.getMessage(), e);
+            throw new DiskException(requireNonNull(e.getMessage()), e);
         }
     }
 
     private <S, E, M> Replica<S, E, M> begin(Roster roster, ProtocolAdapter<S, E, M> adapter) {
-        Member self = roster.members().get(config.id());
+        Member self = roster.entry(config.id());
         NodeId node = roster.node(config.id());
         Tracer<S, E, M> tracer = config.tracing().tracer(node, adapter);
         if (self.isSuccessor() && storage.recovered().last() == 0) {

@@ -1,5 +1,7 @@
 package dev.quorate.server;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.Serial;
 
 /**
@@ -16,6 +18,11 @@ public final class UsageException extends IllegalArgumentException {
 
     public UsageException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** For a cause whose own message says what is wrong. */
+    public UsageException(Throwable cause) {
+        this(requireNonNullElse(cause.getMessage(), cause.toString()), cause);
     }
 
     /** Throws this exception if the value of an option is out of range. */

@@ -1,5 +1,8 @@
 package dev.quorate.server.admin;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Response.Cause;
 import dev.quorate.server.peers.Tls;
@@ -66,6 +69,12 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
                 .thenApply(Response.ServerStatus.class::cast);
     }
 
+    /** Says why a request has failed, given the exception in which its future has wrapped the cause. */
+    public static String reason(Throwable wrapper) {
+        Throwable cause = requireNonNull(wrapper.getCause());
+        return requireNonNullElse(cause.getMessage(), cause.toString());
+    }
+
     @Override
     public Response.Members members() {
         return ask(new Request.Members(), Response.Members.class);
@@ -130,7 +139,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
             }
             why = response instanceof Response.Refused refused ? refused.why() : "unexpected answer";
         } catch (ExecutionException e) {
-            why = e.getCause().getMessage();
+            why = reason(e);
         } catch (InterruptedException e) {
             throw new InterruptedIOException("interrupted");
         }
@@ -182,9 +191,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
                 }
             } catch (CompletionException e) {
                 // The last attempt may have had almost no time. An earlier answer says more.
-                why = why.isEmpty() || System.nanoTime() - end < 0
-                        ? e.getCause().getMessage()
-                        : why;
+                why = why.isEmpty() || System.nanoTime() - end < 0 ? reason(e) : why;
             }
             pause(PAUSE_MILLIS);
         }

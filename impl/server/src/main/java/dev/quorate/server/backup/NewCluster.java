@@ -1,5 +1,7 @@
 package dev.quorate.server.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.members.Roster;
@@ -42,8 +44,9 @@ public record NewCluster(String protocol, Map<NodeId, String> addresses) {
                 SnapshotStore.open(disk, data, Pace.UNLIMITED).write(start.machine(), start.snapshot());
                 begin(id, kind.adapter(addresses.keySet()), snapshot, folders.get(id));
             }
-            byte[] roster =
-                    Roster.founded(addresses, id -> folders.get(id).identity()).encode();
+            byte[] roster = Roster.founded(
+                            addresses, id -> requireNonNull(folders.get(id)).identity())
+                    .encode();
             folders.values().forEach(folder -> folder.saveMembers(roster));
         } catch (UncheckedIOException e) {
             throw e.getCause();

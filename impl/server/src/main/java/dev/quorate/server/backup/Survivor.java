@@ -1,5 +1,7 @@
 package dev.quorate.server.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog.Status;
@@ -85,7 +87,9 @@ public final class Survivor {
             if (!isDamaged) {
                 throw why;
             }
-            say("LOST: also all records from one that makes no sense: %s", why.getMessage());
+            say(
+                    "LOST: also all records from one that makes no sense: %s",
+                    requireNonNullElse(why.getMessage(), why.toString()));
         });
         N node = records.node();
         Status log = adapter.log().status(id, node);

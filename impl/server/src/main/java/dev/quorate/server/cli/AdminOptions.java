@@ -1,6 +1,7 @@
 package dev.quorate.server.cli;
 
 import static dev.quorate.server.storage.DiskException.LOST_MAJORITY;
+import static java.util.Objects.requireNonNull;
 
 import dev.quorate.server.UsageException;
 import dev.quorate.server.admin.AdminClient;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -27,12 +29,14 @@ final class AdminOptions {
             paramLabel = "HOST:PORT,...",
             defaultValue = "${env:QUORATE_CLUSTER:-" + ClusterInputs.LOCAL + "}",
             description = "Servers to connect to. Default: $QUORATE_CLUSTER, or those of `quorate serve --local 3`.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the default.
     private String cluster;
 
     @Option(
             names = "--name",
             defaultValue = "${env:QUORATE_NAME:-quorate}",
             description = "The cluster's name. Default: $QUORATE_NAME, or quorate.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the default.
     private String name;
 
     @Option(
@@ -40,7 +44,7 @@ final class AdminOptions {
             paramLabel = "TIME",
             description = "How long to wait for an answer, and for a whole change of the members."
                     + " Default: 10s for an answer, and no limit for a change.")
-    private String timeout;
+    private @Nullable String timeout;
 
     @Option(
             names = "--superuser",
@@ -48,7 +52,7 @@ final class AdminOptions {
             defaultValue = "${env:QUORATE_SUPERUSER}",
             description =
                     "For changes and backups, if the servers have --zookeeper-superuser. Default: $QUORATE_SUPERUSER.")
-    private String superuser;
+    private @Nullable String superuser;
 
     @Mixin
     private TlsOptions tls;
@@ -69,10 +73,10 @@ final class AdminOptions {
                 servers(), name, tls.files(), headers, timeout().orElse(ANSWER))) {
             return action.applyAsInt(client);
         } catch (UncheckedIOException e) {
-            throw new NoAnswerException(
-                    e.getMessage().contains(LOST_MAJORITY) ? e.getMessage() : e.getMessage() + ". " + LOST_MAJORITY);
+            String why = requireNonNull(e.getMessage());
+            throw new NoAnswerException(why.contains(LOST_MAJORITY) ? why : why + ". " + LOST_MAJORITY);
         } catch (IOException | IllegalArgumentException | UnsupportedOperationException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.server.cli;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.server.UsageException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -11,10 +12,11 @@ final class ClientKeys {
     private static final byte LAST = (byte) 0xFF;
 
     @Parameters(index = "0", paramLabel = "KEY", description = "The key, or the first one.")
+    @SuppressWarnings("NullAway.Init") // picocli requires it.
     private String key;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "END", description = "All keys before this one.")
-    private String end;
+    private @Nullable String end;
 
     @Option(names = "--prefix", description = "All keys that start with KEY.")
     private boolean isPrefix;

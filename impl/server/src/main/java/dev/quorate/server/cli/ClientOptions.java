@@ -26,6 +26,7 @@ final class ClientOptions {
             description =
                     "Where the servers listen for clients. Default: $QUORATE_ENDPOINTS, or those of `quorate serve"
                             + " --local 3`.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the default.
     private String endpoints;
 
     @Option(
@@ -34,6 +35,7 @@ final class ClientOptions {
             paramLabel = "TIME",
             defaultValue = "10s",
             description = "How long to wait for an answer. Default: ${DEFAULT-VALUE}.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the default.
     private String timeout;
 
     @Mixin
@@ -50,7 +52,7 @@ final class ClientOptions {
             }
             return 0;
         } catch (IOException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         } catch (CallException e) {
             System.err.println(e.getMessage());
             return e.outcome() == Outcome.REFUSED ? ServerCommands.FAILED : ServerCommands.UNDECIDED;

@@ -1,5 +1,7 @@
 package dev.quorate.server.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.quorate.server.storage.FileDisk;
@@ -24,13 +26,13 @@ final class Draft {
         Path whole = target.toAbsolutePath();
         return Files.exists(whole)
                 ? whole.toRealPath()
-                : whole.getParent().toRealPath().resolve(whole.getFileName());
+                : requireNonNull(whole.getParent()).toRealPath().resolve(whole.getFileName());
     }
 
     /** Creates the target. An existing file or an empty folder is replaced. */
     static void create(Path target, Author author) throws IOException {
         Path place = place(target);
-        Path parent = place.getParent();
+        Path parent = requireNonNull(place.getParent());
         Thread writer = Thread.currentThread();
         CompletableFuture<Boolean> tidy = new CompletableFuture<>();
         // The writer cleans up by itself. Otherwise it could create a file just after the folder was emptied.

@@ -1,6 +1,7 @@
 package dev.quorate.server.cli;
 
 import static dev.quorate.server.cli.ServerCommands.say;
+import static java.util.Objects.requireNonNull;
 
 import dev.quorate.server.UsageException;
 import dev.quorate.server.admin.Addresses;
@@ -211,10 +212,14 @@ final class LocalCluster {
         }
     }
 
+    private Process process(int id) {
+        return requireNonNull(running.get(id));
+    }
+
     /** How a server has ended. Its last line says why, unless that belongs to a stack trace. */
     private String ending(int id) {
-        String server = "server " + id + " (pid " + running.get(id).pid() + ")";
-        int status = running.get(id).exitValue();
+        String server = "server " + id + " (pid " + process(id).pid() + ")";
+        int status = process(id).exitValue();
         if (status > FIRST_SIGNAL) {
             return server + " was killed by signal " + (status - FIRST_SIGNAL);
         }
@@ -238,7 +243,7 @@ final class LocalCluster {
 
     private void greet(int leader) {
         String clients = addresses(id -> "127.0.0.1:" + ports(id).clients);
-        String kill = "  kill -9 " + running.get(leader).pid();
+        String kill = "  kill -9 " + process(leader).pid();
         say("server %d is the leader. In another terminal:", leader);
         if (isZooKeeper) {
             say("  zkCli.sh -server %s", clients);
@@ -264,14 +269,14 @@ final class LocalCluster {
         boolean needsLeader = true;
         for (; !running.isEmpty(); client.pause(LOOK_MILLIS)) {
             Optional<Integer> ended = running.keySet().stream()
-                    .filter(id -> !running.get(id).isAlive())
+                    .filter(id -> !process(id).isAlive())
                     .findFirst();
             if (isStopping) {
                 break;
             } else if (ended.isPresent() && !hasBegun) {
                 System.err.println(ending(ended.get()));
                 stop();
-                return running.get(ended.get()).exitValue();
+                return process(ended.get()).exitValue();
             } else if (ended.isPresent()) {
                 say("%s. Restart it with:", ending(ended.get()));
                 say("  %s %s", PROGRAM, String.join(" ", arguments(ended.get(), options)));

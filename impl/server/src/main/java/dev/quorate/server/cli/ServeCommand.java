@@ -1,6 +1,7 @@
 package dev.quorate.server.cli;
 
 import static dev.quorate.server.cli.ServerCommands.say;
+import static java.util.Objects.requireNonNull;
 
 import com.google.common.net.HostAndPort;
 import dev.quorate.core.NodeId;
@@ -30,6 +31,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,53 +62,55 @@ final class ServeCommand implements Callable<Integer> {
     private CommandSpec command;
 
     @Option(names = "--local", paramLabel = "N", description = "Run a cluster of N servers, each in its own process.")
-    private Integer local;
+    private @Nullable Integer local;
 
     @Option(names = "--id", paramLabel = "ID", description = "This server's id, one of those in --cluster.")
-    private String id;
+    private @Nullable String id;
 
     @Option(
             names = "--cluster",
             paramLabel = "ID=HOST:PORT,...",
             description = "All servers, including this one. The same on every server.")
-    private String cluster;
+    private @Nullable String cluster;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             description = "Folder for this server's data. With --local: for all servers. Default: quorate-data.")
-    private Path data;
+    private @Nullable Path data;
 
     @Option(
             names = "--protocol",
             defaultValue = "raft",
             description = "Consensus protocol: raft, multi-paxos or zab. Default: ${DEFAULT-VALUE}.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the default.
     private String protocol;
 
     @Option(
             names = "--name",
             defaultValue = "${env:QUORATE_NAME:-quorate}",
             description = "The cluster's name; operators need it, too. Default: $QUORATE_NAME, or quorate.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the default.
     private String name;
 
     @Option(
             names = "--bind",
             paramLabel = "HOST[:PORT]",
             description = "Address to listen on, such as 0.0.0.0. Default: 127.0.0.1 and the port in --cluster.")
-    private String bind;
+    private @Nullable String bind;
 
     @Option(
             names = "--advertise",
             paramLabel = "HOST:PORT",
             description = "Where servers and clients reach this server, if not at its address in --cluster.")
-    private String advertise;
+    private @Nullable String advertise;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             description = "With --local: port of the first server. The next ports are for the other servers, then for"
                     + " clients, then for pages. Default: 7101, and the usual ports for clients and pages.")
-    private Integer port;
+    private @Nullable Integer port;
 
     @Option(
             names = "--http",
@@ -114,26 +118,26 @@ final class ServeCommand implements Callable<Integer> {
             description = "Port on 127.0.0.1 for a page that shows the live cluster, and for /status and /metrics."
                     + " With a host such as 0.0.0.0, other machines can read /metrics."
                     + " With --local: of the first server. Default: 8101 with --local.")
-    private String http;
+    private @Nullable String http;
 
     @Option(
             names = "--etcd",
             paramLabel = "PORT",
             description = "Port for etcd's clients. With --local: of the first server. Default: 2379.")
-    private Integer etcd;
+    private @Nullable Integer etcd;
 
     @Option(
             names = "--zookeeper",
             paramLabel = "PORT",
             description = "Serve ZooKeeper's clients on this port. The cluster then keeps their tree, instead of etcd's"
                     + " keys. With --local: port of the first server.")
-    private Integer zookeeper;
+    private @Nullable Integer zookeeper;
 
     @Option(
             names = "--zookeeper-superuser",
             paramLabel = "USER:HASH",
             description = "A user of ZooKeeper who may do everything. The hash is that of an access control list.")
-    private String superuser;
+    private @Nullable String superuser;
 
     @Option(
             names = "--zookeeper-connections",
@@ -150,20 +154,21 @@ final class ServeCommand implements Callable<Integer> {
             paramLabel = "SIZE",
             description = "Refuse new keys and values when all take this much memory, such as 500MB."
                     + " Default: about a third of the heap.")
-    private String quota;
+    private @Nullable String quota;
 
     /** The launcher passes this size to the JVM. */
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
             description = "Maximum heap size, such as 4g. With --local: of each server. Default: the JVM's.")
-    private String memory;
+    private @Nullable String memory;
 
     @Option(
             names = "--log",
             paramLabel = "LEVEL",
             defaultValue = "info",
             description = "What to log: info, warn or error. Default: ${DEFAULT-VALUE}.")
+    @SuppressWarnings("NullAway.Init") // picocli sets the default.
     private LogLevel log;
 
     private enum LogLevel {
@@ -176,11 +181,11 @@ final class ServeCommand implements Callable<Integer> {
             names = "--trace",
             paramLabel = "FILE",
             description = "Append every protocol step to this file, for `quorate conform SPEC FILE...`.")
-    private Path trace;
+    private @Nullable Path trace;
 
     /** For tests, which are too short for the log of an ordinary server to be compacted. */
     @Option(names = "--compact-every", paramLabel = "ENTRIES", hidden = true)
-    private Integer compactEvery;
+    private @Nullable Integer compactEvery;
 
     /**
      * Ends the server when its standard input ends. So the servers of {@code --local} end with the process that started
@@ -212,7 +217,7 @@ final class ServeCommand implements Callable<Integer> {
         long heap = memory == null ? 0 : ByteSize.parse("--memory", memory);
         long bytes = quota == null ? defaultQuota() : ByteSize.parse("--quota", quota);
         ClusterInputs.checkProtocol(protocol);
-        return local == null ? serve(bytes) : serveLocally(heap);
+        return local == null ? serve(bytes) : serveLocally(local, heap);
     }
 
     private Optional<InetSocketAddress> pages() {
@@ -223,13 +228,13 @@ final class ServeCommand implements Callable<Integer> {
         return Optional.ofNullable(http).map(address -> resolve("--http", address));
     }
 
-    private static void checkPort(String option, Integer port) {
+    private static void checkPort(String option, @Nullable Integer port) {
         if (port != null) {
             UsageException.checkRange(option, port, 1, Addresses.MAX_PORT);
         }
     }
 
-    private int serveLocally(long heap) throws IOException {
+    private int serveLocally(int size, long heap) throws IOException {
         if (id != null
                 || cluster != null
                 || bind != null
@@ -243,19 +248,19 @@ final class ServeCommand implements Callable<Integer> {
         }
         LocalCluster.Ports first = new LocalCluster.Ports(
                 port == null ? ClusterInputs.FIRST_PORT : port,
-                zookeeper == null ? localPort(etcd, ClientOptions.FIRST_PORT, 1) : zookeeper,
-                localPort(pages().map(InetSocketAddress::getPort).orElse(null), ClusterInputs.FIRST_HTTP, 2));
+                zookeeper == null ? localPort(etcd, ClientOptions.FIRST_PORT, size) : zookeeper,
+                localPort(pages().map(InetSocketAddress::getPort).orElse(null), ClusterInputs.FIRST_HTTP, 2 * size));
         return new LocalCluster(
-                        local, data == null ? Path.of("quorate-data") : data, name, protocol, zookeeper != null, first)
+                        size, data == null ? Path.of("quorate-data") : data, name, protocol, zookeeper != null, first)
                 .run(heap == 0 ? List.of() : List.of("-Xmx" + heap), forEach());
     }
 
     /** The first of some ports of {@code --local}. All of them follow {@code --port}, in groups as large as the cluster. */
-    private int localPort(Integer chosen, int usual, int group) {
+    private int localPort(@Nullable Integer chosen, int usual, int offset) {
         if (chosen != null) {
             return chosen;
         }
-        return port == null ? usual : port + group * local;
+        return port == null ? usual : port + offset;
     }
 
     /** The options that each server of {@code --local} gets, too. */
@@ -343,8 +348,8 @@ final class ServeCommand implements Callable<Integer> {
     }
 
     private ServerConfig config(long quotaBytes) {
-        Map<NodeId, InetSocketAddress> members = ClusterInputs.members(cluster);
-        NodeId self = new NodeId(id.isEmpty() ? " " : id);
+        Map<NodeId, InetSocketAddress> members = ClusterInputs.members(requireNonNull(cluster));
+        NodeId self = new NodeId(requireNonNull(id).isEmpty() ? " " : id);
         if (!members.containsKey(self)) {
             throw new UsageException(
                     "--id " + id + ": not in --cluster, whose servers are " + Roster.names(members.keySet()));
@@ -363,7 +368,7 @@ final class ServeCommand implements Callable<Integer> {
                 self,
                 name,
                 members,
-                data,
+                requireNonNull(data),
                 protocol,
                 bound,
                 files,
@@ -371,14 +376,14 @@ final class ServeCommand implements Callable<Integer> {
                 tree.isPresent() ? Optional.empty() : Optional.of(new EtcdPort.Config(clients, files)),
                 pages(),
                 replica().withQuota(quotaBytes).withMemory(memoryForStateAndLog()),
-                trace == null ? Tracing.none() : tracing(members.keySet()));
+                trace == null ? Tracing.none() : tracing(trace, members.keySet()));
     }
 
-    private Tracing tracing(Set<NodeId> members) {
+    private static Tracing tracing(Path file, Set<NodeId> members) {
         return ServiceLoader.load(Tracing.Provider.class)
                 .findFirst()
                 .orElseThrow(() -> new UsageException("--trace: needs conformance/server on the class path"))
-                .to(trace, members);
+                .to(file, members);
     }
 
     private Replica.Options replica() {
@@ -414,12 +419,15 @@ final class ServeCommand implements Callable<Integer> {
     private void greet(ServerConfig config, Server server) {
         say(
                 "started server %s of %s with %s; data in %s",
-                id, config.members().size(), protocol, data.toAbsolutePath().normalize());
+                config.id().name(),
+                config.members().size(),
+                protocol,
+                config.data().toAbsolutePath().normalize());
         say("listening on %s%s", Addresses.text(server.address()), config.tls().isPresent() ? ", TLS only" : "");
         server.zooKeeperAddress().ifPresent(at -> say("ZooKeeper's clients can connect to %s", Addresses.text(at)));
         server.etcdAddress().ifPresent(at -> say("etcd's clients can connect to %s", Addresses.text(at)));
         server.httpAddress().ifPresent(at -> say("watch the cluster at http://%s/", Addresses.text(at)));
-        InetSocketAddress own = config.members().get(config.id());
+        InetSocketAddress own = config.ownAddress();
         if (config.bind().getAddress().isLoopbackAddress() && !isLoopback(own.getHostString())) {
             say(
                     "WARNING: others cannot reach this server at %s, because it listens on 127.0.0.1; see --bind",

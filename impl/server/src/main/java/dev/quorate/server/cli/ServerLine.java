@@ -17,7 +17,7 @@ record ServerLine(String text, boolean leads) {
         return client.status(server)
                 .thenApply(standing -> new ServerLine(
                         address + text(standing), standing.status().leads()))
-                .exceptionally(why -> new ServerLine(address + why.getCause().getMessage(), false));
+                .exceptionally(why -> new ServerLine(address + AdminClient.reason(why), false));
     }
 
     private static String text(ServerStatus standing) {

@@ -298,7 +298,7 @@ final class SnapshotCommand {
         } catch (IOException e) {
             System.err.println("cannot write: " + e);
         } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
         return ServerCommands.FAILED;
     }

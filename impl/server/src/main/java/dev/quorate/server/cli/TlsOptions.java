@@ -4,6 +4,7 @@ import dev.quorate.server.UsageException;
 import dev.quorate.server.peers.Tls;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -14,21 +15,21 @@ final class TlsOptions {
             names = "--tls-ca",
             paramLabel = "FILE",
             description = "Certificate of the authority (PEM).")
-    private Path authority;
+    private @Nullable Path authority;
 
     @Option(
             scope = ScopeType.INHERIT,
             names = "--tls-cert",
             paramLabel = "FILE",
             description = "Certificate to present to others (PEM).")
-    private Path certificate;
+    private @Nullable Path certificate;
 
     @Option(
             scope = ScopeType.INHERIT,
             names = "--tls-key",
             paramLabel = "FILE",
             description = "Private key of that certificate (PEM).")
-    private Path key;
+    private @Nullable Path key;
 
     /** The files; empty if there are none. Either all options or none must be given. */
     Optional<Tls> files() {

@@ -141,8 +141,9 @@ final class EtcdSnapshot {
             case EVENT -> {
                 long revision = in.number();
                 KeyValue before = KEYS.read(in);
-                KeyValue after = past.getOrDefault(before.key(), keys.get(before.key()));
-                boolean deletes = after == null || !after.exists();
+                KeyValue latest = keys.getOrDefault(before.key(), KeyValue.absent(before.key()));
+                KeyValue after = past.getOrDefault(before.key(), latest);
+                boolean deletes = !after.exists();
                 if (!deletes && !before.exists()) {
                     // The quota does not count this copy of the key.
                     before = KeyValue.absent(after.key());

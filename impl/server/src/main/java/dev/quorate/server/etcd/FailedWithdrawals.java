@@ -1,5 +1,7 @@
 package dev.quorate.server.etcd;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.etcd.LockRecipe;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -56,7 +58,7 @@ final class FailedWithdrawals {
     private void takeOldest(ObjLongConsumer<LockRecipe> then) {
         LockRecipe oldest = order.remove();
         freeBytes += bytes(oldest);
-        then.accept(oldest, written.remove(oldest));
+        then.accept(oldest, requireNonNull(written.remove(oldest)));
     }
 
     private static long bytes(LockRecipe recipe) {

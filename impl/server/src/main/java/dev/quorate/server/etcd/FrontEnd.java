@@ -1,5 +1,7 @@
 package dev.quorate.server.etcd;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.protobuf.MessageLite;
@@ -517,7 +519,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             if (why != null && why.getCause() instanceof StatusException known) {
                 throw known;
             } else if (why != null) {
-                Throwable cause = why.getCause();
+                Throwable cause = requireNonNull(why.getCause());
                 // A refusal says that nothing has happened. After a timeout, a change may still take effect.
                 boolean isRefusal =
                         cause instanceof IllegalArgumentException || cause instanceof UnsupportedOperationException;
@@ -610,7 +612,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private void compute(Call call) {
         isComputing = true;
         served.add(call.connection());
-        Supplier<MessageLite> slow = asides.remove(call).answer();
+        Supplier<MessageLite> slow = requireNonNull(asides.remove(call)).answer();
         CompletableFuture<Runnable> computing =
                 CompletableFuture.supplyAsync(() -> call.prepareReply(slow.get()), helper);
         await(computing, call, () -> computing.join().run());
@@ -624,7 +626,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** An answer that waits keeps its state in memory, with all that was compacted or replaced since. */
     private void outdated(long bytes) {
         List<Call> oldest = asides.keySet().stream()
-                .takeWhile(call -> outdatedBytes - asides.get(call).outdatedBefore() > call.maxAnswerBytes())
+                .takeWhile(call ->
+                        outdatedBytes - requireNonNull(asides.get(call)).outdatedBefore() > call.maxAnswerBytes())
                 .toList();
         oldest.forEach(asides::remove);
         oldest.forEach(call -> call.fail(Errors.of(Code.UNAVAILABLE, "request timed out")));

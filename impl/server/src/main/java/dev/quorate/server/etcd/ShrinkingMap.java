@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A map in the order of insertion, for what a stream holds. A hash table keeps the size of its largest burst, which nothing
@@ -26,13 +27,13 @@ final class ShrinkingMap<K, V> extends ForwardingMap<K, V> {
     }
 
     @Override
-    public V put(K key, V value) {
+    public @Nullable V put(@Nullable K key, @Nullable V value) {
         peak = Math.max(peak, size() + 1);
         return entries.put(key, value);
     }
 
     @Override
-    public V remove(Object key) {
+    public @Nullable V remove(@Nullable Object key) {
         V removed = entries.remove(key);
         shrink();
         return removed;

@@ -1,5 +1,7 @@
 package dev.quorate.server.etcd;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.etcd.Event;
 import dev.quorate.etcd.Leases;
 import dev.quorate.etcd.State;
@@ -48,7 +50,10 @@ final class WatchHub implements FrontEnd.Listener {
 
     private final FrontEnd frontEnd;
     private Optional<State> state = Optional.empty();
+
+    @SuppressWarnings("NullAway.Init") // Set with the first state. No watch begins before that.
     private Watches<ClientWatch> current;
+
     private final Map<ClientWatch, Watch> behind = new HashMap<>();
 
     /** The watches that are behind and whose clients are ready. The streams take turns, and so do the watches of each. */
@@ -153,14 +158,15 @@ final class WatchHub implements FrontEnd.Listener {
             shares.add(new Share(
                     watch, concerned.contains(watch) ? ofRange : ofRange * Watches.SEARCH_STEPS / events.size()));
         }
-        ofKey.forEach((key, cost) -> current.byKey().get(key).forEach(watch -> shares.add(new Share(watch, cost))));
+        ofKey.forEach((key, cost) ->
+                requireNonNull(current.byKey().get(key)).forEach(watch -> shares.add(new Share(watch, cost))));
         long work = shares.stream().mapToLong(Share::work).sum();
         // If some must go, half of the budget stays for the next states.
         long most = Math.max(FEW_EVENTS, work > budget ? budget / 2 : budget);
         if (work > most) {
             Map<WatchStream, Long> ofStream = new HashMap<>();
             shares.forEach(share -> ofStream.merge(share.watch().stream, share.work(), Long::sum));
-            shares.sort(Comparator.<Share>comparingLong(share -> ofStream.get(share.watch().stream))
+            shares.sort(Comparator.<Share>comparingLong(share -> requireNonNull(ofStream.get(share.watch().stream)))
                     .thenComparingLong(Share::work));
         }
         while (work > most) {
@@ -250,7 +256,8 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     private ClientWatch takeNext() {
-        Set<ClientWatch> own = next.remove(next.keySet().iterator().next());
+        Set<ClientWatch> own =
+                requireNonNull(next.remove(next.keySet().iterator().next()));
         ClientWatch first = own.iterator().next();
         own.remove(first);
         if (!own.isEmpty()) {

@@ -6,4 +6,7 @@
  *
  * <p>{@link dev.quorate.server.etcd.EtcdClient} is a small client, for {@code quorate client}, tests and benchmarks.
  */
+@NullMarked
 package dev.quorate.server.etcd;
+
+import org.jspecify.annotations.NullMarked;

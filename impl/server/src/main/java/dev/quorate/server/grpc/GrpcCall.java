@@ -1,5 +1,7 @@
 package dev.quorate.server.grpc;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.CharMatcher;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
@@ -14,6 +16,7 @@ import io.netty.channel.Channel;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A call that has come by gRPC. */
 final class GrpcCall implements Call {
@@ -47,21 +50,34 @@ final class GrpcCall implements Call {
     private static final int HEADER_BYTES = 64;
 
     private final GrpcServer server;
+
+    @SuppressWarnings("NullAway.Init") // Set in begin.
     private Metadata headers;
+
     private final long since = System.nanoTime();
 
     /** Null until the call begins. No request is read before that. */
+    @SuppressWarnings("NullAway.Init") // Set in begin.
     private Method<?> method;
 
     /** Null again when the call is complete. It has some of the headers, and the whole connection. */
-    private ServerCall<?, MessageLite> call;
+    private @Nullable ServerCall<?, MessageLite> call;
 
+    @SuppressWarnings("NullAway.Init") // Set in begin.
     private Events<?> listener;
+
+    @SuppressWarnings("NullAway.Init") // Set in begin.
     private Channel connection;
 
+    @SuppressWarnings("NullAway.Init") // Set in begin.
     private ConnectionTurns turns;
+
+    @SuppressWarnings("NullAway.Init") // Set in begin.
     private SharedMemory.Account memory;
+
+    @SuppressWarnings("NullAway.Init") // Set in begin.
     private SharedMemory.Account ofWatches;
+
     private long held;
 
     /** The memory of the messages that were sent since the client has last had all of them. */
@@ -117,6 +133,11 @@ final class GrpcCall implements Call {
         return CALL_BYTES
                 + HEADER_BYTES * further
                 + 2L * (text.length() + String.valueOf(call.getAuthority()).length());
+    }
+
+    /** The library's call. Only for a call that has begun and is not complete. */
+    private ServerCall<?, MessageLite> call() {
+        return requireNonNull(call);
     }
 
     /** A part of a request has arrived. */
@@ -184,7 +205,7 @@ final class GrpcCall implements Call {
                 hasMessage = true;
                 if (called.isStream()) {
                     // Within days, a stream could use up the number that was requested at first.
-                    call.request(1);
+                    call().request(1);
                     int latest = FrameLimits.latestDataBytes(connection);
                     hold((long) latest - frameBytes);
                     frameBytes = latest;
@@ -242,7 +263,7 @@ final class GrpcCall implements Call {
 
         @Override
         public void onReady() {
-            if (!hasEnded && call.isReady()) {
+            if (!hasEnded && call().isReady()) {
                 queued = 0;
                 server.unread.release(GrpcCall.this);
             }
@@ -349,10 +370,10 @@ final class GrpcCall implements Call {
             return;
         } else if (!hasSentHeaders) {
             hasSentHeaders = true;
-            call.sendHeaders(new Metadata());
+            call().sendHeaders(new Metadata());
         }
-        server.sendOrAbort(connection, () -> call.sendMessage(message));
-        if (!hasEnded() && (method.isStream() ? !call.isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
+        server.sendOrAbort(connection, () -> call().sendMessage(message));
+        if (!hasEnded() && (method.isStream() ? !call().isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
             queued += bytes + MESSAGE_BYTES;
             server.unread.add(this, connection, bytes + MESSAGE_BYTES);
         }
@@ -386,7 +407,7 @@ final class GrpcCall implements Call {
             }
             // The call is complete only when the client has read this.
             headers = new Metadata();
-            call.close(status, new Metadata());
+            call().close(status, new Metadata());
         }
     }
 }

@@ -315,7 +315,7 @@ public final class GrpcServer implements AutoCloseable {
             }
             throw new StatusException(Code.UNAVAILABLE, "the connection was closed");
         } catch (RefusedException e) {
-            throw new StatusException(Code.PERMISSION_DENIED, e.getMessage());
+            throw new StatusException(Code.PERMISSION_DENIED, e.refusal().text());
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates between JSON and the messages of a method. Each message is serialized and parsed again, so that a service
@@ -74,7 +75,7 @@ record JsonMessages(MethodDescriptor method) {
      * Ignores unknown fields, as etcd does. The parser's own option for this also ignores a known field whose value it does
      * not know, and so would turn a misspelt condition into another one.
      */
-    private static void dropUnknown(JsonElement value, Descriptor type, int depth) {
+    private static void dropUnknown(JsonElement value, @Nullable Descriptor type, int depth) {
         if (depth > MAX_DEPTH) {
             throw new JsonParseException("nested too deeply");
         } else if (value.isJsonArray()) {

@@ -1,5 +1,7 @@
 package dev.quorate.server.grpc;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Ascii;
 import io.grpc.Status.Code;
 
@@ -16,6 +18,11 @@ public final class StatusException extends RuntimeException {
         // Clients cause most of these, so no stack trace.
         super(Ascii.truncate(message, MAX_LENGTH, "..."), null, false, false);
         this.status = status;
+    }
+
+    @Override
+    public String getMessage() {
+        return requireNonNull(super.getMessage());
     }
 
     public Code status() {

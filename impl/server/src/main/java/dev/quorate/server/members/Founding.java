@@ -1,5 +1,7 @@
 package dev.quorate.server.members;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.Maps;
 import dev.quorate.core.NodeId;
 import java.util.Comparator;
@@ -33,9 +35,9 @@ record Founding(NodeId self, Roster own) {
     Decision decide(Map<NodeId, Notice> heard) {
         return heard.values().stream()
                 .filter(notice -> notice.hasJoined() && notice.knows(self, folder()))
-                .filter(notice -> !notice.roster().members().get(self).isFounder())
+                .filter(notice -> !notice.roster().entry(self).isFounder())
                 .max(Comparator.comparingInt(
-                        notice -> notice.roster().members().get(self).generation()))
+                        notice -> notice.roster().entry(self).generation()))
                 .map(notice -> replace(heard, notice.roster()))
                 .or(() -> awaitListed(heard))
                 .orElseGet(() -> found(heard));
@@ -49,7 +51,7 @@ record Founding(NodeId self, Roster own) {
         for (Notice notice : Maps.filterValues(heard, Notice::hasJoined).values()) {
             for (NodeId id : without(notice.roster().members().keySet())) {
                 boolean isListed = own.founders().contains(id);
-                boolean isRemoved = notice.roster().members().get(id).isRemoved();
+                boolean isRemoved = notice.roster().entry(id).isRemoved();
                 if (isListed == isRemoved) {
                     return new Decision.Wait(
                             "server %s says that server %s %s; start this one again with the present members in --cluster"
@@ -73,11 +75,11 @@ record Founding(NodeId self, Roster own) {
     boolean isAcceptedAsFounder(Map<NodeId, Notice> heard) {
         return heard.values().stream()
                 .filter(notice -> notice.hasJoined() && notice.knows(self, folder()))
-                .anyMatch(notice -> notice.roster().members().get(self).isFounder());
+                .anyMatch(notice -> notice.roster().entry(self).isFounder());
     }
 
     private long folder() {
-        return own.members().get(self).folder();
+        return own.entry(self).folder();
     }
 
     private Decision found(Map<NodeId, Notice> heard) {
@@ -105,7 +107,7 @@ record Founding(NodeId self, Roster own) {
 
     /** @param admitting the roster of a server that has accepted this one into a running cluster */
     private Decision replace(Map<NodeId, Notice> heard, Roster admitting) {
-        Member admitted = admitting.members().get(self);
+        Member admitted = admitting.entry(self);
         // With Raft, another new server must not be taken for the node that it was before.
         Roster roster = merge(admitting, admitted.isNewNode() ? Maps.filterValues(heard, Notice::hasJoined) : heard);
         long term = admitted.term();
@@ -123,13 +125,13 @@ record Founding(NodeId self, Roster own) {
         }
         Set<NodeId> unsettled = without(roster.present().keySet());
         unsettled.removeIf(id -> without(roster.present().keySet()).stream()
-                .allMatch(other ->
-                        heard.get(other).knows(id, heard.get(id).sender().folder())));
+                .allMatch(other -> requireNonNull(heard.get(other))
+                        .knows(id, requireNonNull(heard.get(id)).sender().folder())));
         if (admitted.isSuccessor() && !unsettled.isEmpty()) {
             return new Decision.Wait("waiting until all servers know the data folder of server "
                     + Roster.names(unsettled) + ". If that is empty, too, run `quorate admin replace` for it as well");
         }
-        String address = own.members().get(self).address();
+        String address = own.entry(self).address();
         return new Decision.Join(roster.with(
                 self,
                 new Member(

@@ -157,8 +157,8 @@ public final class Membership implements Service, Transport.Handler {
         saving = new BackgroundTask<>(background, mailbox::wake);
         founding = new Founding(self, own);
         joined = saved.isPresent();
-        String address = own.members().get(self).address();
-        roster = saved.map(known -> known.with(self, known.members().get(self).at(address)))
+        String address = own.entry(self).address();
+        roster = saved.map(known -> known.with(self, known.entry(self).at(address)))
                 .orElse(own);
         told = new Roster(Set.of(), Map.of());
         decide();
@@ -277,7 +277,7 @@ public final class Membership implements Service, Transport.Handler {
 
     private synchronized void note(Notice notice) {
         if (notice.hasJoined() && isOfKnownFolder(notice)) {
-            told = told.merge(notice.roster()).with(self, roster.members().get(self));
+            told = told.merge(notice.roster()).with(self, roster.entry(self));
         }
     }
 
@@ -290,7 +290,7 @@ public final class Membership implements Service, Transport.Handler {
 
     @Override
     public Introduction introduction() {
-        Member me = roster.members().get(self);
+        Member me = roster.entry(self);
         return new Introduction(me.folder(), me.generation(), me.address());
     }
 
@@ -532,7 +532,7 @@ public final class Membership implements Service, Transport.Handler {
 
     /** The replica begins after this turn, and may open the storage again. Only then is it known in which term. */
     private boolean awaitsReplica() {
-        return joined && replica.isEmpty() && !roster.members().get(self).isFounder();
+        return joined && replica.isEmpty() && !roster.entry(self).isFounder();
     }
 
     @Override
@@ -577,7 +577,7 @@ public final class Membership implements Service, Transport.Handler {
         } else if (notice.hasJoined() && isOfKnownFolder(notice)) {
             // Only a member is believed: a new server also names other new ones, which nobody has admitted.
             // Others may know that this server was replaced or removed. Then they refuse it, but it stays who it is.
-            Member me = roster.members().get(self);
+            Member me = roster.entry(self);
             change(roster.merge(notice.roster()).with(self, me));
         }
     }

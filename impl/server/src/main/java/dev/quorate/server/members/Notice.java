@@ -22,7 +22,7 @@ record Notice(NodeId from, Roster roster, long term, boolean impaired, boolean a
 
     /** The sender's entry about itself. */
     Member sender() {
-        return roster.members().get(from);
+        return roster.entry(from);
     }
 
     /** Whether the sender has heard that a server has this data folder. */

@@ -1,5 +1,7 @@
 package dev.quorate.server.members;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -63,6 +65,11 @@ public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
     /** The entry of a server that is or was a member. */
     public Optional<Member> member(NodeId id) {
         return Optional.ofNullable(members.get(id));
+    }
+
+    /** The entry of a server that is known to have one, such as the owner of this roster. */
+    public Member entry(NodeId id) {
+        return requireNonNull(members.get(id));
     }
 
     /** The name by which the protocol knows the present data folder of a server. */

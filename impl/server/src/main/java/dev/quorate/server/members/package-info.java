@@ -63,4 +63,7 @@
  * <p>With Raft, only leaders admit and remove servers, and the decision of a later leader counts before any generation.
  * {@code specs/raft/Rosters.tla} says why a late decision can neither shut out a voter nor bring a removed server back.
  */
+@NullMarked
 package dev.quorate.server.members;
+
+import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects dead connections. Each side sends pings, and closes a connection on which nothing has arrived for a while. Any
@@ -13,8 +14,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class Heartbeat extends ChannelInboundHandlerAdapter {
     private final TransportLimits limits;
+
+    @SuppressWarnings("NullAway.Init") // Set in channelActive.
     private ChannelHandlerContext context;
-    private Future<?> ticks;
+
+    private @Nullable Future<?> ticks;
 
     /** Counted in ticks, not by the clock: if this side was stopped for a while, that is not the other side's fault. */
     private volatile long silentNanos;

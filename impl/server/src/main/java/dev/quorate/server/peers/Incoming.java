@@ -1,8 +1,11 @@
 package dev.quorate.server.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import io.netty.channel.Channel;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts the payloads of one peer, from one connection at a time. If the peer's process connects again, the newer
@@ -12,8 +15,8 @@ import java.util.Optional;
 final class Incoming {
     private final NodeId peer;
     private final Transport.Handler handler;
-    private Channel current;
-    private Heartbeat heartbeat;
+    private @Nullable Channel current;
+    private @Nullable Heartbeat heartbeat;
     private long instance;
 
     Incoming(NodeId peer, Transport.Handler handler) {
@@ -24,7 +27,9 @@ final class Incoming {
     /** Makes this the peer's current connection, unless another process with its name is alive. */
     synchronized Optional<Refusal> claim(Channel channel, Heartbeat itsHeartbeat, long itsInstance) {
         if (current != null) {
-            if (instance != itsInstance && current.isActive() && heartbeat.isFresh()) {
+            if (instance != itsInstance
+                    && current.isActive()
+                    && requireNonNull(heartbeat).isFresh()) {
                 return Optional.of(new Refusal(
                         Refusal.Reason.DUPLICATE,
                         "another process is connected as node " + Printable.name(peer.name()) + " already, from "

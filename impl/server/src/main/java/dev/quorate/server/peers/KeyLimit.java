@@ -4,6 +4,7 @@ import java.security.Provider;
 import java.security.ProviderException;
 import java.security.Security;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how often the other side of a TLS connection makes this one derive a key.
@@ -79,7 +80,7 @@ final class KeyLimit {
         }
 
         @Override
-        public Service getService(String type, String algorithm) {
+        public @Nullable Service getService(String type, String algorithm) {
             KeyLimit limit = CURRENT.get();
             // One cipher is looked up with and without its mode and padding.
             if (limit != null && type.equals("Cipher") && !algorithm.contains("/")) {

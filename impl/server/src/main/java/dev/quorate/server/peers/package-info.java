@@ -10,4 +10,7 @@
  * <p>Everything that another machine can cause has a limit, in {@link dev.quorate.server.peers.TransportLimits}: for
  * example the size of a message, the length of a queue and the number of connections.
  */
+@NullMarked
 package dev.quorate.server.peers;
+
+import org.jspecify.annotations.NullMarked;

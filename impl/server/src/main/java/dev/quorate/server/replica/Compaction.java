@@ -1,5 +1,7 @@
 package dev.quorate.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.storage.DiskException;
@@ -135,7 +137,7 @@ public final class Compaction {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
             lacksSpace = e instanceof DiskFullException || e.getCause() instanceof NoSpaceException;
             failedAt = hasFailed() ? failedAt : machine.weight();
-            failure = Optional.of(e.getMessage());
+            failure = Optional.of(requireNonNull(e.getMessage()));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.quorate.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Quorum;
 import dev.quorate.core.Sets;
@@ -136,7 +138,8 @@ final class Complaints implements Service {
         repeatAt = now + REPEAT_EVERY;
         allies.values().removeIf(ally -> now - ally.lastAt > COUNTS_FOR);
         Set<NodeId> all = voters.get();
-        Set<NodeId> agreed = Sets.filter(allies.keySet(), server -> allies.get(server).agreements >= AGREEMENTS);
+        Set<NodeId> agreed =
+                Sets.filter(allies.keySet(), server -> requireNonNull(allies.get(server)).agreements >= AGREEMENTS);
         if (blamesTheLeader() && Quorum.isMajority(Sets.intersection(Sets.plus(agreed, self), all), all)) {
             hasDeposed = true;
             send(all, Message.DEPOSE, term);

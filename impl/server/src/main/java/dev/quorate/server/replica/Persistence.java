@@ -1,5 +1,7 @@
 package dev.quorate.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +53,7 @@ final class Persistence<S, E, M> {
     private long synced;
 
     /** A state that the synced records lead to. */
-    private S durable;
+    private @Nullable S durable;
 
     private long finished;
 
@@ -97,12 +100,13 @@ final class Persistence<S, E, M> {
             AtomicReference<S> state = new AtomicReference<>(adapter.protocol().initial(node));
             storage.replay(record -> {
                 recoveredBytes += record.remaining();
-                state.set(adapter.codec().replayAll(state.get(), new Decoder(record)));
+                state.set(adapter.codec().replayAll(requireNonNull(state.get()), new Decoder(record)));
             });
+            S replayed = requireNonNull(state.get());
             S restarted = adapter.protocol()
-                    .step(state.get(), adapter.log().restart(node))
+                    .step(replayed, adapter.log().restart(node))
                     .state();
-            requests = adapter.codec().abandonsRecords(state.get(), restarted) ? 1 : 0;
+            requests = adapter.codec().abandonsRecords(replayed, restarted) ? 1 : 0;
             continueFrom(restarted);
             return restarted;
         } catch (MalformedException | IllegalArgumentException e) {
@@ -134,7 +138,7 @@ final class Persistence<S, E, M> {
     }
 
     S durable() {
-        return durable;
+        return requireNonNull(durable);
     }
 
     /** Records what a step has changed, and returns whether there is any. A crash keeps all of it or nothing. */

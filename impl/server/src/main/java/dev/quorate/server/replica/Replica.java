@@ -1,5 +1,7 @@
 package dev.quorate.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog;
@@ -731,7 +733,7 @@ public final class Replica<S, E, M> implements Turns {
             disk.poll();
         } catch (DiskFullException e) {
             driver.takeBack();
-            giveUp(DiskHealth.FULL, e.getMessage());
+            giveUp(DiskHealth.FULL, requireNonNull(e.getMessage()));
         }
         // Also while the core pauses, because it may wait for this very snapshot.
         compaction.poll();

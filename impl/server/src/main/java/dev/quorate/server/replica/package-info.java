@@ -4,4 +4,7 @@
  * {@link dev.quorate.server.replica.ProtocolAdapter} connects each core to it. Of the state machine, it knows
  * only {@link dev.quorate.server.replica.Machine}. {@link dev.quorate.server.replica.SnapshotStore} keeps its snapshots.
  */
+@NullMarked
 package dev.quorate.server.replica;
+
+import org.jspecify.annotations.NullMarked;

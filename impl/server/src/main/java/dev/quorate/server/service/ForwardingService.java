@@ -1,5 +1,7 @@
 package dev.quorate.server.service;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
@@ -526,7 +528,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                 hasGap = true;
                 return;
             }
-            Consumer<A> answered = unanswered.remove(command);
+            Consumer<A> answered = requireNonNull(unanswered.remove(command));
             unansweredBytes -= command.name().length();
             hasGap &= !unanswered.isEmpty();
             if (step.messages().iterator().next() instanceof Message.Answer) {

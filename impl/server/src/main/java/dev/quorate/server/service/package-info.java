@@ -3,4 +3,7 @@
  * and {@link dev.quorate.server.service.ClientMachine} what the protocol decides. The rules are those of
  * {@link dev.quorate.forwarding.Forwarding}.
  */
+@NullMarked
 package dev.quorate.server.service;
+
+import org.jspecify.annotations.NullMarked;

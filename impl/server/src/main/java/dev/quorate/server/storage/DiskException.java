@@ -1,5 +1,7 @@
 package dev.quorate.server.storage;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.file.Path;
 
 /**
@@ -45,7 +47,7 @@ public final class DiskException extends RuntimeException {
 
     /** The message without that advice. */
     public String finding() {
-        return getMessage().replace(RESTORE, "");
+        return requireNonNull(getMessage()).replace(RESTORE, "");
     }
 
     /** A file of the data folder is missing. */

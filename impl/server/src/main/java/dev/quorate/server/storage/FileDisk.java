@@ -3,6 +3,7 @@ package dev.quorate.server.storage;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -80,7 +81,7 @@ public final class FileDisk implements Disk {
             Files.createDirectories(folder);
         }
         for (Path each : made) {
-            forceFolder(each.getParent());
+            forceFolder(requireNonNull(each.getParent()));
         }
     }
 
@@ -140,7 +141,8 @@ public final class FileDisk implements Disk {
 
     @Override
     public Optional<Closeable> lock(Path file) throws IOException {
-        Path key = file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
+        Path key =
+                requireNonNull(file.toAbsolutePath().getParent()).toRealPath().resolve(file.getFileName());
         if (!LOCKED.add(key)) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package dev.quorate.server.storage;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -312,7 +314,7 @@ public final class Storage implements AutoCloseable {
 
     private void requireSound() {
         if (failure.isPresent()) {
-            throw new DiskException(failure.get().getMessage(), failure.get());
+            throw new DiskException(requireNonNull(failure.get().getMessage()), failure.get());
         }
     }
 

@@ -21,4 +21,7 @@
  * <p>A node that has lost its data has forgotten its votes and its log, and the other nodes still rely on them. So each
  * folder has a random identity, by which the others recognize it.
  */
+@NullMarked
 package dev.quorate.server.storage;
+
+import org.jspecify.annotations.NullMarked;

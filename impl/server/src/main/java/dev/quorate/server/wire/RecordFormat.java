@@ -1,6 +1,8 @@
 package dev.quorate.server.wire;
 
 import static java.lang.invoke.MethodType.methodType;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.quorate.server.wire.Decoder.MalformedException;
 import java.lang.invoke.MethodHandle;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a record as its components, in order. Reflection is needed only once: the accessors and the constructor become
@@ -34,12 +37,12 @@ final class RecordFormat {
     private final MethodHandle read;
 
     /** @param formats the formats of the components; null for primitive ones with the usual format */
-    static <T> ByteFormat<T> of(Class<T> type, List<ByteFormat<?>> formats) {
+    static <T> ByteFormat<T> of(Class<T> type, List<@Nullable ByteFormat<?>> formats) {
         RecordFormat format = new RecordFormat(type, formats);
         return new ByteFormat<>(format::write, in -> type.cast(format.read(in)));
     }
 
-    private RecordFormat(Class<?> type, List<ByteFormat<?>> formats) {
+    private RecordFormat(Class<?> type, List<@Nullable ByteFormat<?>> formats) {
         try {
             RecordComponent[] components = type.getRecordComponents();
             MethodHandle writer = MethodHandles.empty(methodType(void.class, Encoder.class, type));
@@ -50,8 +53,9 @@ final class RecordFormat {
             // A step that is added to a handle runs before the others, so the first component is added last.
             for (int i = components.length - 1; i >= 0; i--) {
                 Class<?> component = components[i].getType();
+                ByteFormat<?> format = formats.get(i);
                 Handles handles =
-                        formats.get(i) == null ? PRIMITIVES.get(component) : object(component, formats.get(i));
+                        format == null ? requireNonNull(PRIMITIVES.get(component)) : object(component, format);
                 components[i].getAccessor().setAccessible(true);
                 MethodHandle accessor = LOOKUP.unreflect(components[i].getAccessor());
                 writer = MethodHandles.foldArguments(
@@ -105,7 +109,7 @@ final class RecordFormat {
         try {
             return (Object) read.invokeExact(in);
         } catch (IllegalArgumentException e) {
-            throw new MalformedException(e.getMessage());
+            throw new MalformedException(requireNonNullElse(e.getMessage(), e.toString()));
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

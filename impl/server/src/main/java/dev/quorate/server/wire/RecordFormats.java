@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives from the components of records how the records are written as bytes. A record is written as its components, in
@@ -94,7 +95,7 @@ public final class RecordFormats {
                 type,
                 Arrays.stream(type.getRecordComponents())
                         .map(RecordComponent::getAnnotatedType)
-                        .<ByteFormat<?>>map(this::component)
+                        .<@Nullable ByteFormat<?>>map(this::component)
                         .toList());
     }
 
@@ -126,22 +127,26 @@ public final class RecordFormats {
                 });
     }
 
-    /** The format of a component, or of the elements of one. */
-    private ByteFormat<?> component(AnnotatedType type) {
+    /** The format of a component; null for a primitive one with the usual format. */
+    private @Nullable ByteFormat<?> component(AnnotatedType type) {
+        return type.getType() instanceof Class<?> plain && plain.isPrimitive() ? formats.get(plain) : object(type);
+    }
+
+    /** The format of a component that is not primitive, or of the elements of one. */
+    private ByteFormat<?> object(AnnotatedType type) {
         if (type instanceof AnnotatedParameterizedType generic) {
             return collection(generic);
         } else if (type.getType() == String.class) {
-            return type.isAnnotationPresent(Utf8.class) ? TEXT : formats.get(String.class);
+            return type.isAnnotationPresent(Utf8.class) ? TEXT : of(String.class);
         }
-        Class<?> plain = (Class<?>) type.getType();
-        return plain.isPrimitive() ? formats.get(plain) : of(plain);
+        return of((Class<?>) type.getType());
     }
 
     @SuppressWarnings("unchecked")
     private ByteFormat<?> collection(AnnotatedParameterizedType type) {
         Class<?> raw = (Class<?>) ((ParameterizedType) type.getType()).getRawType();
         AnnotatedType[] arguments = type.getAnnotatedActualTypeArguments();
-        ByteFormat<Object> element = (ByteFormat<Object>) component(arguments[0]);
+        ByteFormat<Object> element = (ByteFormat<Object>) object(arguments[0]);
         if (raw == Optional.class) {
             return new ByteFormat<Optional<Object>>(
                     (out, value) -> out.optional(value, element.writer()), in -> in.optional(element.reader()));
@@ -152,7 +157,7 @@ public final class RecordFormats {
             return new ByteFormat<Set<Object>>(
                     (out, value) -> out.all(value, element.writer()), in -> new HashSet<>(in.all(element.reader())));
         }
-        return map(element, (ByteFormat<Object>) component(arguments[1]));
+        return map(element, (ByteFormat<Object>) object(arguments[1]));
     }
 
     private static ByteFormat<Map<Object, Object>> map(ByteFormat<Object> keys, ByteFormat<Object> values) {

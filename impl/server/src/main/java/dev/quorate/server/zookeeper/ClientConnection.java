@@ -77,8 +77,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final SessionClient client;
     private Deque<ByteBuf> packets = new ArrayDeque<>();
     private final Deque<Unread> unread = new ArrayDeque<>();
+
+    @SuppressWarnings("NullAway.Init") // Set in handlerAdded.
     private Channel channel;
+
+    @SuppressWarnings("NullAway.Init") // Set in handlerAdded.
     private SharedMemory.Account watchMemory;
+
     private boolean paused;
     private boolean continuing;
     private boolean ending;

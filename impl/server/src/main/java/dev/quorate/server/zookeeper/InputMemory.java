@@ -1,5 +1,7 @@
 package dev.quorate.server.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,7 +50,7 @@ final class InputMemory<C> {
         holders.remove(connection);
         while (free > 0 && !waiting.isEmpty()) {
             C first = waiting.keySet().iterator().next();
-            admits(first, waiting.remove(first));
+            admits(first, requireNonNull(waiting.remove(first)));
             admitted.accept(first);
         }
     }

@@ -10,6 +10,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the input of a client into packets. A packet begins with its length. The first four bytes of a connection may be
@@ -32,7 +33,7 @@ final class PacketDecoder extends ByteToMessageDecoder {
     private boolean isDone;
 
     /** The long packet that is arriving, or null. The library's buffer would be twice as long, and stay for the next one. */
-    private ByteBuf gathered;
+    private @Nullable ByteBuf gathered;
 
     /** @param incomplete hears the length of a packet of which only a part is here, and that of the part */
     PacketDecoder(BiConsumer<Integer, Integer> incomplete) {
@@ -50,7 +51,7 @@ final class PacketDecoder extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (gathered != null) {
-            gather(in, out);
+            gather(gathered, in, out);
             return;
         } else if (isDone) {
             // Closing waits for a client that does not read. Its input, or the answers, would pile up.
@@ -77,18 +78,18 @@ final class PacketDecoder extends ByteToMessageDecoder {
             out.add(length < in.capacity() / 2 ? in.readBytes(length) : in.readRetainedSlice(length));
         } else if (in.readableBytes() > ADMITTED_BYTES) {
             gathered = Unpooled.directBuffer(length);
-            gather(in.skipBytes(LENGTH_BYTES), out);
+            gather(gathered, in.skipBytes(LENGTH_BYTES), out);
         } else {
             incomplete.accept(length, in.readableBytes());
         }
     }
 
-    private void gather(ByteBuf in, List<Object> out) {
-        gathered.writeBytes(in, Math.min(in.readableBytes(), gathered.writableBytes()));
-        if (gathered.isWritable()) {
-            incomplete.accept(gathered.capacity(), gathered.readableBytes());
+    private void gather(ByteBuf packet, ByteBuf in, List<Object> out) {
+        packet.writeBytes(in, Math.min(in.readableBytes(), packet.writableBytes()));
+        if (packet.isWritable()) {
+            incomplete.accept(packet.capacity(), packet.readableBytes());
         } else {
-            out.add(gathered);
+            out.add(packet);
             gathered = null;
         }
     }

@@ -1,5 +1,6 @@
 package dev.quorate.server.zookeeper;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
 import dev.quorate.server.service.ServerView;
@@ -245,7 +246,7 @@ final class Reconfiguration {
     }
 
     private static ReplyBody failed(Throwable failure) {
-        Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable why = failure instanceof CompletionException ? requireNonNull(failure.getCause()) : failure;
         LOG.warn("a client's reconfig has failed: {}", why.getMessage());
         return ReplyBody.failed(
                 why instanceof UnsupportedOperationException

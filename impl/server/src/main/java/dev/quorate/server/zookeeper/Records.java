@@ -8,17 +8,18 @@ import java.util.Optional;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between the values of the state machine and ZooKeeper's records. */
 final class Records {
     private Records() {}
 
     /** The state machine has one character for each byte. */
-    static Optional<String> data(byte[] bytes) {
+    static Optional<String> data(byte @Nullable [] bytes) {
         return Optional.ofNullable(bytes).map(Records::text);
     }
 
-    static byte[] data(Optional<String> data) {
+    static byte @Nullable [] data(Optional<String> data) {
         return data.map(Records::bytes).orElse(null);
     }
 

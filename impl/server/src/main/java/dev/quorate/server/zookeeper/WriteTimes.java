@@ -26,13 +26,14 @@ final class WriteTimes {
 
     private void thin(long now) {
         List<Long> zxids = List.copyOf(seenAt.keySet());
+        List<Long> times = List.copyOf(seenAt.values());
         long before = seenAt.firstEntry().getValue();
         for (int i = 1; i + 1 < zxids.size(); i++) {
-            long after = seenAt.get(zxids.get(i + 1));
+            long after = times.get(i + 1);
             if (after - before < (now - after) / PRECISION) {
                 seenAt.remove(zxids.get(i));
             } else {
-                before = seenAt.get(zxids.get(i));
+                before = times.get(i);
             }
         }
     }
