@@ -59,7 +59,14 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
     }
 
     private Optional<Response> guard(Call call, Request request) {
-        if (request instanceof Request.ChangeMember change
+        if (request instanceof Request.Status || request instanceof Request.Members) {
+            // A server of another cluster would take these members for its own, and might call its change done.
+            // One that removes itself must still see when all have saved that.
+            if (hasUnknownFolder(call) && !hasRemovedId(call)) {
+                throw notAMember();
+            }
+            return Optional.empty();
+        } else if (request instanceof Request.ChangeMember change
                 && change.step() == Request.MemberStep.FORGET
                 && parts.membership.wasRemoved(change.member())
                 && (hasRemovedKey(call) || hasUnknownFolder(call))) {
@@ -81,7 +88,7 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
                 || (wasRemoved && call.header(Connector.FOLDER).isPresent())) {
             // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
             // Or it is removing itself, and this server has not saved that yet.
-            throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
+            throw notAMember();
         } else if (wasRemoved) {
             return Optional.of("this is the certificate of a server that was removed");
         } else if (superuser.isPresent() && isEqual(superuser.get(), hashedPassword(call))) {
@@ -94,6 +101,15 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
         return superuser
                 .filter(hash -> !(request instanceof Request.ChangeMember && isServer(call, hash)))
                 .map(name -> "only ZooKeeper's superuser may do this; set QUORATE_SUPERUSER to USER:PASSWORD");
+    }
+
+    private static StatusException notAMember() {
+        return new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
+    }
+
+    private boolean hasRemovedId(Call call) {
+        return parts.view().formerMembers().stream()
+                .anyMatch(id -> call.header(Connector.SERVER).equals(Optional.of(Connector.encode(id))));
     }
 
     private boolean hasRemovedKey(Call call) {

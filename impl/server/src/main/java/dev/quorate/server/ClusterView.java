@@ -7,6 +7,7 @@ import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.MemberChanges;
+import dev.quorate.server.admin.NoAnswerException;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.admin.Response.MemberStatus;
 import dev.quorate.server.members.Membership;
@@ -51,6 +52,7 @@ record ClusterView(
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterView.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long LOOK_MILLIS = 10;
 
     /** Clients do not wait longer than this for an answer. They can repeat the request. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -159,7 +161,19 @@ record ClusterView(
 
     @Override
     public CompletableFuture<?> transfer(String name) {
-        return asOperator(client -> client.transfer(new NodeId(name)));
+        NodeId successor = new NodeId(name);
+        return asOperator(client -> {
+            client.transfer(successor);
+            // That has only begun it. A successor that is sick never takes over.
+            long start = System.nanoTime();
+            while (!replica.status().leader().equals(Optional.of(successor))) {
+                if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                    throw new NoAnswerException(
+                            "server " + name + " has not taken over within " + TIMEOUT.toSeconds() + " s");
+                }
+                client.pause(LOOK_MILLIS);
+            }
+        });
     }
 
     private CompletableFuture<?> asOperator(Consumer<AdminClient> action) {
@@ -186,7 +200,13 @@ record ClusterView(
                     String proof = config.superuser()
                             .map(hash -> Connector.proof(hash, folder))
                             .orElse("");
-                    var self = Map.of(Connector.FOLDER, folder, Connector.PROOF, proof);
+                    var self = Map.of(
+                            Connector.SERVER,
+                            membership.self().name(),
+                            Connector.FOLDER,
+                            folder,
+                            Connector.PROOF,
+                            proof);
                     try (AdminClient client =
                             AdminClient.open(servers, config.cluster(), config.tls(), self, TIMEOUT)) {
                         action.accept(client);

@@ -138,16 +138,22 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         return asLeader().orElseGet(() -> {
             NodeId member = change.member();
             return switch (change.step()) {
-                case ADMIT -> {
-                    membership.admit(member);
-                    yield new Response.Begun();
-                }
+                case ADMIT -> admit(member);
                 case FORGET -> forget(member);
                 case LEARN -> takesPart(member) ? configure(member, Role.LEARNER) : new Response.Begun();
                 case VOTE -> configure(member, Role.VOTER);
                 case LEAVE -> configure(member, Role.REMOVED);
             };
         });
+    }
+
+    private Response admit(NodeId member) {
+        if (replica.configuration().isEmpty() && !membership.roster().present().containsKey(member)) {
+            return refused("server " + member + " is no member, and "
+                    + replica.status().protocol() + " cannot change its members");
+        }
+        membership.admit(member);
+        return new Response.Begun();
     }
 
     private Response forget(NodeId member) {

@@ -24,8 +24,7 @@ record OperatorRequests(MemberRequests members, BackupRequests backups, Supplier
             Consumer<byte[]> answer) {
         try {
             Request request = Wire.request(payload);
-            boolean onlyLooks = request instanceof Request.Status || request instanceof Request.Members;
-            Optional<Response> instead = onlyLooks ? Optional.empty() : guard.apply(request);
+            Optional<Response> instead = guard.apply(request);
             if (instead.isPresent()) {
                 answer.accept(Wire.write(instead.get()));
             } else {

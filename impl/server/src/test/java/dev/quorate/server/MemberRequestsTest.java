@@ -80,6 +80,17 @@ class MemberRequestsTest {
     }
 
     @Test
+    void aClusterWithFixedMembersAdmitsNoStranger() {
+        Roster roster = Roster.founded(Map.of(SELF, "a:1"), id -> 7);
+        MemberRequests requests = new MemberRequests(
+                membership(SELF, roster, new NoConnections()),
+                new Replaced(new Mailbox<>(1, Input::bytes), false, Optional.empty()),
+                List::of);
+        Response response = requests.change(new Request.ChangeMember(TWO, Request.MemberStep.ADMIT));
+        assertRefused(Cause.INVALID, "server 2 is no member", response);
+    }
+
+    @Test
     void aConnectedServerThatDoesNotTakePartMakesNoMajority() {
         Response response = firstOfThree().change(new Request.ChangeMember(THREE, Request.MemberStep.LEAVE));
         assertRefused(Cause.INVALID, "only 1 of 2 voters", response);

@@ -75,6 +75,21 @@ class MembersTest {
         }
     }
 
+    @Test
+    void aClientsTransferAndRemovalAreDoneWhenTheyAreAnswered() throws IOException {
+        try (TestCluster cluster = TestCluster.of(3, folder)) {
+            NodeId old = cluster.leader();
+            NodeId successor = cluster.other(old);
+            Server asked = cluster.server(old);
+
+            asked.parts.view().transfer(successor.name()).join();
+            assertEquals(Optional.of(successor), asked.status().leader());
+
+            asked.parts.view().change(Set.of(), Set.of(old.name())).join();
+            assertTrue(cluster.server(cluster.leader()).parts.membership().wasRemoved(old));
+        }
+    }
+
     /** Server 4 cannot join while another one is down, so the client's change waits. */
     @Test
     void aChangeThatItsClientHasGivenUpDoesNotUndoARemoval() throws IOException {

@@ -260,6 +260,7 @@ class OperatorsTest {
                     Map.of(Connector.FOLDER, "0"),
                     Duration.ofMillis(100))) {
                 assertThrows(UncheckedIOException.class, () -> impostor.backup(OutputStream.nullOutputStream()));
+                assertThrows(UncheckedIOException.class, impostor::members);
             }
             try (AdminClient other = AdminClient.open(List.of(), "prod", Optional.empty(), TIMEOUT)) {
                 String why = assertThrows(CompletionException.class, other.status(server.address())::join)

@@ -81,6 +81,6 @@ public interface ServerView {
      */
     CompletableFuture<?> change(Set<String> joining, Set<String> leaving);
 
-    /** Lets another server lead. */
+    /** Lets another server lead. Done when this one has heard that it does. */
     CompletableFuture<?> transfer(String name);
 }
