@@ -10,7 +10,7 @@ import java.util.TreeSet;
  *
  * @param voters the members that vote
  * @param learners the members that receive the log but do not vote
- * @param committed whether this configuration is committed, so that the next change may begin
+ * @param committed whether this configuration is committed, and no further change has begun
  */
 public record Configuration(Set<NodeId> voters, Set<NodeId> learners, boolean committed) {
     /** The part of one server. */
@@ -25,6 +25,12 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> learners, boolean co
         Set<NodeId> members = new TreeSet<>(voters);
         members.addAll(learners);
         return members;
+    }
+
+    /** This configuration, which does not count as committed if a newer one has other members. */
+    Configuration before(Configuration newer) {
+        boolean stays = voters.equals(newer.voters) && learners.equals(newer.learners);
+        return stays ? this : new Configuration(voters, learners, false);
     }
 
     boolean contains(NodeId node) {

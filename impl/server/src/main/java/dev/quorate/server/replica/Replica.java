@@ -880,7 +880,9 @@ public final class Replica<S, E, M> implements Turns {
                     now.commitIndex());
         }
         status = now;
-        configuration = adapter.features().configuration(state);
+        // A change that waits for the disk has begun, too. An operator must not take the old members for the last word.
+        Optional<Configuration> newest = adapter.features().configuration(driver.state());
+        configuration = adapter.features().configuration(state).map(known -> known.before(newest.orElseThrow()));
         isFarBehind = services.stream().anyMatch(Service::isFarBehind);
         impaired = health.alarm().isPresent()
                 || stuckAt == machine.applied()

@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,6 +47,20 @@ class AlarmsTest {
             cluster.pass(2 * SECOND);
             cluster.all()
                     .forEach(one -> assertEquals(one == removed, alarms(one).contains("no member")));
+        }
+    }
+
+    @Test
+    void theMembersAreNotCommittedWhileAChangeWaitsForTheDisk() {
+        try (Replicas cluster = cluster(TestAdapters.RAFT, OPTIONS)) {
+            cluster.apply(cluster.put("k", "v"));
+            Running leader = cluster.leader();
+            assertTrue(leader.replica.configuration().orElseThrow().committed());
+            leader.stallLog();
+            leader.replica.mailbox().offer(new Input.Configure(cluster.id(leader), Configuration.Role.REMOVED));
+            cluster.pass(SECOND / 100);
+            assertFalse(leader.replica.configuration().orElseThrow().committed());
+            leader.continueLog();
         }
     }
 
