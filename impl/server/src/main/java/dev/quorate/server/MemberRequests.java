@@ -235,7 +235,9 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
                             "too few of the remaining voters have saved the members; first start or remove those that"
                                     + " are down, or whose disks are full or hang");
         }
-        return replica.mailbox().offer(new Input.Configure(node, role)) ? new Response.Begun() : OVERLOADED;
+        Input.Configure change =
+                new Input.Configure(node, role, replica.status().term(), now.get());
+        return replica.mailbox().offer(change) ? new Response.Begun() : OVERLOADED;
     }
 
     private static Response refused(String why) {

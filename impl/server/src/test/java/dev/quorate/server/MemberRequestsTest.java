@@ -76,7 +76,8 @@ class MemberRequestsTest {
         requests.change(new Request.ChangeMember(other, Request.MemberStep.LEAVE));
         Deque<Input> inputs = new ArrayDeque<>();
         mailbox.drain(inputs, 1);
-        assertEquals(new Input.Configure(other, Configuration.Role.REMOVED), inputs.poll());
+        Configuration members = requests.replica().configuration().orElseThrow();
+        assertEquals(new Input.Configure(other, Configuration.Role.REMOVED, 3, members), inputs.poll());
     }
 
     @Test

@@ -29,8 +29,11 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> learners, boolean co
 
     /** This configuration, which does not count as committed if a newer one has other members. */
     Configuration before(Configuration newer) {
-        boolean stays = voters.equals(newer.voters) && learners.equals(newer.learners);
-        return stays ? this : new Configuration(voters, learners, false);
+        return hasMembersOf(newer) ? this : new Configuration(voters, learners, false);
+    }
+
+    boolean hasMembersOf(Configuration other) {
+        return voters.equals(other.voters) && learners.equals(other.learners);
     }
 
     boolean contains(NodeId node) {

@@ -52,8 +52,11 @@ public sealed interface Input {
     /**
      * An administrator wants to give a member another role. The leader ignores this if it cannot do it now.
      * {@link Replica#configuration} shows whether it was done.
+     *
+     * <p>It is also ignored if the term or the members are no longer those for which it was found to be safe. Suppose that
+     * a promotion waits behind the removal of its learner. It would make a voter of a server that all others refuse.
      */
-    record Configure(NodeId member, Configuration.Role role) implements Input {}
+    record Configure(NodeId member, Configuration.Role role, long term, Configuration members) implements Input {}
 
     /**
      * Does something when all earlier inputs were handled, in a turn whose status shows their effects. A message that still

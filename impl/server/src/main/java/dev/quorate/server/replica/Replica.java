@@ -432,14 +432,20 @@ public final class Replica<S, E, M> implements Turns {
         } else if (input instanceof Input.Transfer transfer) {
             requests.transfer(transfer);
         } else if (input instanceof Input.Configure configure) {
-            adapter.features()
-                    .configure(self, configure.member(), configure.role())
-                    .ifPresent(driver::step);
+            configure(configure);
         } else if (input instanceof Input.Barrier barrier) {
             held.drop();
             driver.afterSteps(barrier.task());
         } else {
             throw new IllegalArgumentException("unknown input: " + input);
+        }
+    }
+
+    private void configure(Input.Configure change) {
+        Optional<Configuration> now = adapter.features().configuration(driver.state());
+        if (driver.status().term() == change.term()
+                && now.filter(change.members()::hasMembersOf).isPresent()) {
+            adapter.features().configure(self, change.member(), change.role()).ifPresent(driver::step);
         }
     }
 

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  */
 public final class SnapshotStore {
     private static final String FOLDER = "snapshots";
-    private static final Pattern NAME = Pattern.compile("([0-9]{19})-([0-9a-f]{16})");
+    private static final Pattern NAME = Pattern.compile("([0-8][0-9]{18})-([0-9a-f]{16})");
 
     // The temporary names of unfinished files.
     private static final String WRITTEN = "written";

@@ -43,7 +43,7 @@ class AlarmsTest {
         try (Replicas cluster = cluster(TestAdapters.RAFT, OPTIONS)) {
             cluster.apply(cluster.put("k", "v"));
             Running removed = cluster.leader();
-            removed.replica.mailbox().offer(new Input.Configure(cluster.id(removed), Configuration.Role.REMOVED));
+            removed.configure(cluster.id(removed), Configuration.Role.REMOVED);
             cluster.pass(2 * SECOND);
             cluster.all()
                     .forEach(one -> assertEquals(one == removed, alarms(one).contains("no member")));
@@ -57,10 +57,30 @@ class AlarmsTest {
             Running leader = cluster.leader();
             assertTrue(leader.replica.configuration().orElseThrow().committed());
             leader.stallLog();
-            leader.replica.mailbox().offer(new Input.Configure(cluster.id(leader), Configuration.Role.REMOVED));
+            leader.configure(cluster.id(leader), Configuration.Role.REMOVED);
             cluster.pass(SECOND / 100);
             assertFalse(leader.replica.configuration().orElseThrow().committed());
             leader.continueLog();
+        }
+    }
+
+    @Test
+    void aPromotionThatHasWaitedBehindARemovalIsIgnored() {
+        try (Replicas cluster = cluster(TestAdapters.RAFT, OPTIONS)) {
+            cluster.apply(cluster.put("k", "v"));
+            Running leader = cluster.leader();
+            NodeId learner = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(leader)) == 0 ? 1 : 0);
+            leader.configure(learner, Configuration.Role.LEARNER);
+            cluster.pass(SECOND);
+            Configuration before = leader.replica.configuration().orElseThrow();
+            leader.configure(learner, Configuration.Role.REMOVED);
+            cluster.pass(SECOND);
+
+            long term = leader.replica.status().term();
+            leader.replica.mailbox().offer(new Input.Configure(learner, Configuration.Role.VOTER, term, before));
+            cluster.pass(SECOND);
+
+            assertTrue(leader.replica.configuration().orElseThrow().excludes(learner));
         }
     }
 

@@ -248,6 +248,11 @@ final class Replicas implements AutoCloseable {
             assertTrue(replica.mailbox().offer(new Input.Submit(command, Priority.NORMAL)), "the mailbox is full");
         }
 
+        void configure(NodeId member, Configuration.Role role) {
+            Configuration members = replica.configuration().orElseThrow();
+            replica.mailbox().offer(new Input.Configure(member, role, status().term(), members));
+        }
+
         /** Lets the disk write nothing of the log until {@link #continueLog}. */
         void stallLog() {
             unsynced = Optional.of(new ArrayList<>());

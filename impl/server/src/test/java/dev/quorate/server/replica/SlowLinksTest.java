@@ -146,7 +146,7 @@ class SlowLinksTest {
             Replicas.Running leader = cluster.leader();
             NodeId learner = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(leader)) == 0 ? 1 : 0);
             cluster.pass(SECOND);
-            leader.replica.mailbox().offer(new Input.Configure(learner, Configuration.Role.LEARNER));
+            leader.configure(learner, Configuration.Role.LEARNER);
             cluster.pass(SECOND);
             assertFalse(leader.replica.configuration().orElseThrow().voters().contains(learner));
             cluster.delayLinks(99_000);
@@ -154,7 +154,7 @@ class SlowLinksTest {
                 leader.submit(cluster.put("k", "x"), () -> {});
             }
             cluster.passExactly(SECOND / 10);
-            leader.replica.mailbox().offer(new Input.Configure(learner, Configuration.Role.VOTER));
+            leader.configure(learner, Configuration.Role.VOTER);
             assertTrue(cluster.until(
                     () -> leader.replica.configuration().orElseThrow().voters().contains(learner), 2 * SECOND));
         }
