@@ -113,7 +113,8 @@ public final class Program implements Adapter.Factory, AutoCloseable {
                     "expected one line with \"id\": %s after \"%s\", not: %s".formatted(requests, verb, shown(line)));
         } else if (answer.hasNonNull("error")) {
             JsonNode error = answer.get("error");
-            throw new Pipe.Failure(error.isTextual() ? error.asText() : error.toString());
+            String text = error.isTextual() ? error.asText() : error.toString();
+            throw new Pipe.Failure(text.isBlank() ? "an empty \"error\"; leave it out if there is no error" : text);
         }
         return answer;
     }

@@ -80,7 +80,10 @@ public final class Grader {
         List<String> report = new ArrayList<>(longer.report());
         if (longer.passed()) {
             add(report, "doubt", hints.doubt().orElseThrow());
-            add(report, "", "Your node counts more than the paper does. No rule was broken, but is it always safe?");
+            add(
+                    report,
+                    "",
+                    "Your node grants or counts more than the paper does. No rule was broken, but is it always safe?");
         }
         return new Result(longer.passed(), result.steps() + longer.steps(), report);
     }

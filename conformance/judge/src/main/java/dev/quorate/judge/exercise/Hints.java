@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * state. Wherever the paper leaves a choice, the student's choice counts as right.
  */
 final class Hints {
-    /** @param isDoubt whether the node counts a vote, a copy or a commit too many. That may need a rare schedule to do harm */
+    /** @param isDoubt whether there is a vote, a copy or a commit too many. That may need a rare schedule to do harm */
     private record Hint(boolean isDoubt, String text) {}
 
     /** Comparing is slow, and a difference shows long before its harm. So only the first steps are compared. */
@@ -84,7 +84,8 @@ final class Hints {
         List<String> theirs = binding(event, sent, lawful);
         List<String> ours = binding(event, lawful, sent);
         if (!expected.equals(after) || !theirs.equals(ours)) {
-            note(before, event, countsMore(after, expected), fields(after, theirs), fields(expected, ours));
+            boolean isDoubt = countsMore(after, expected) || votesInAnEarlierTerm(before, event, sent);
+            note(before, event, isDoubt, fields(after, theirs), fields(expected, ours));
         }
     }
 
@@ -241,6 +242,13 @@ final class Hints {
         };
     }
 
+    private static boolean votesInAnEarlierTerm(Node before, Event event, List<Message> sent) {
+        return event instanceof Event.Receive receive
+                && receive.message() instanceof Message.RequestVote request
+                && request.term() < before.currentTerm()
+                && sent.stream().anyMatch(each -> each instanceof Message.RequestVoteReply vote && vote.granted());
+    }
+
     private static Map<String, String> fields(Node s, List<String> sent) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("currentTerm", String.valueOf(s.currentTerm()));
@@ -266,7 +274,7 @@ final class Hints {
                 .toList();
     }
 
-    /** The first step in which a node has counted more than the paper does. */
+    /** The first step in which a node has granted or counted more than the paper does. */
     Optional<String> doubt() {
         return found.values().stream().filter(Hint::isDoubt).map(Hint::text).findFirst();
     }

@@ -57,7 +57,7 @@ final class StudentAdapter implements Adapter, ShownAsRaft {
         StepLimit.reset();
         try {
             node = type.newInstance(id, nodes);
-        } catch (InvocationTargetException e) {
+        } catch (InvocationTargetException | ExceptionInInitializerError e) {
             IllegalStateException thrown = new IllegalStateException(e.getCause());
             thrown.setStackTrace(studentsLines(e.getCause()));
             throw thrown;

@@ -143,6 +143,14 @@ class ExerciseTest {
         assertTrue(result.report().get(0).startsWith("doubt"), result.toString());
     }
 
+    @Tag("full")
+    @Test
+    void aVoteForARequestOfAnEarlierTermIsAtLeastADoubt() throws IOException {
+        Variant variant = Variant.of("votes late", "m.term() == currentTerm && (votedFor", "(votedFor");
+        Grader.Result result = grader(variant).grade(ELECTIONS, 20_000, new Hints());
+        assertTrue(result.report().toString().contains("handleRequestVote("), result.toString());
+    }
+
     @Test
     void aCandidateThatNeverStandsAgainHasNotMiscounted() throws IOException {
         Variant variant =
