@@ -72,8 +72,8 @@
       -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dquorate.shortRuns=true
     </surefire.jvm>
     <!--
-      A library that a release publishes sets the next two, and may set the third: the source files that its users
-      call, and that its Javadoc describes. conformance/release/README.md lists them.
+      A library that a release publishes sets internal and module.name. It may set javadoc.files to the source files
+      that its users call. conformance/release/README.md lists the libraries.
     -->
     <internal>true</internal>
     <module.name/>

@@ -32,7 +32,7 @@ import javax.tools.ToolProvider;
 final class Unused extends TreeScanner<Void, Path> {
     private static final Pattern WORD = Pattern.compile("\\w+");
     /** Where reflection, a service loader or a page in the browser may name a declaration. */
-    private static final Pattern OTHER_CODE = Pattern.compile(".*(\\.(tla|yaml|xml|js)|/services/[^/]*|/launch)");
+    private static final Pattern OTHER_CODE = Pattern.compile(".*(\\.(yaml|xml|js)|/services/[^/]*|/launch)");
 
     private record Declaration(Path file, String name) {}
 

@@ -55,7 +55,8 @@ public final class StarterProject {
                 throw new IllegalArgumentException(folder.resolve(file) + " exists already. Choose another folder.");
             }
         }
-        Optional<Path> repository = home.map(each -> each.resolve("maven")).filter(Files::isDirectory);
+        Optional<Path> repository =
+                home.map(each -> each.resolve("maven")).filter(each -> Files.isDirectory(each.resolve("dev/quorate")));
         for (String file : FILES) {
             copy(file, folder.resolve(file), file.equals("pom.xml") ? repository : Optional.empty());
             out.println("wrote " + folder.resolve(file).normalize());

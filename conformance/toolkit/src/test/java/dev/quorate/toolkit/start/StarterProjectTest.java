@@ -62,7 +62,7 @@ class StarterProjectTest {
 
     @Test
     void fromAReleaseTheProjectUsesItsRepository() throws IOException {
-        Files.createDirectories(folder.resolve("a & b/maven"));
+        Files.createDirectories(folder.resolve("a & b/maven/dev/quorate"));
         StarterProject.create(folder, Optional.of(folder.resolve("a & b")), new PrintStream(printed, true, UTF_8));
         String pom = Files.readString(folder.resolve("pom.xml"));
         assertTrue(pom.contains("<url>" + folder.toUri() + "a%20&amp;%20b/maven/</url>"), pom);
