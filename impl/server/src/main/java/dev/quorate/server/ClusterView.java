@@ -30,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -149,9 +150,10 @@ record ClusterView(
                     changes.add(new NodeId(name));
                 }
             }
-            // Only the leader knows who is left to remove. It also lists those that are half added or half removed.
-            client.members().members().stream()
-                    .map(MemberStatus::id)
+            // The leader also lists those that are half added or half removed. But if it does not list a server that
+            // this one knows, that is no removal: its attempt fails, and the client is told so.
+            Stream.concat(client.members().members().stream().map(MemberStatus::id), membership.unremoved().stream())
+                    .distinct()
                     .filter(id -> leaving.contains(id.name()))
                     // The others no longer listen to this server once it has left.
                     .sorted(Comparator.comparing(membership.self()::equals))

@@ -73,6 +73,7 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             now.ifPresent(current -> {
                 current.members().forEach(node -> all.add(NodeNames.server(node)));
                 all.addAll(membership.unfinishedRemovals());
+                all.addAll(membership.unremoved());
             });
             return new Response.Members(
                     now.isEmpty(),
@@ -81,11 +82,15 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         });
     }
 
-    /** The response if this server cannot answer because it does not lead. */
+    /** The response if this server cannot answer because it does not lead, or is shut out. */
     private Optional<Response> asLeader() {
         ReplicaStatus status = replica.status();
         // A server that has just started knows neither a term nor whether the members can change.
         boolean isFixed = replica.configuration().isEmpty() && status.term() > 0;
+        if (isFixed && membership.isRefused()) {
+            // It may run with a data folder that was replaced, and would still call itself a member.
+            return Optional.of(new Response.Refused(Cause.NOT_NOW, membership.trouble()));
+        }
         return isFixed || status.leads()
                 ? Optional.empty()
                 : Optional.of(new Response.NotLeader(status.leader().flatMap(this::member)));

@@ -14,6 +14,7 @@ import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.Roster;
 import dev.quorate.server.members.ServerConnections;
 import dev.quorate.server.peers.Introduction;
+import dev.quorate.server.peers.Refusal;
 import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
@@ -162,6 +163,41 @@ class MemberRequestsTest {
         two.turn(0);
 
         assertTrue(new ClusterView(null, sick, null, null, null, null).wasRemoved(Set.of("3")));
+    }
+
+    /** The leader can save nothing. Server 2 tells it that server 3 was admitted. */
+    @Test
+    void aLeaderListsAServerThatItCouldNotSave() {
+        Roster before = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1"), id -> Long.parseLong(id.name()));
+        Map<NodeId, Member> after = new HashMap<>(before.members());
+        after.put(THREE, new Member(1, 3, "c:1", -1, 1));
+        Membership sick = membership(SELF, before, new NoConnections());
+        Membership two = membership(TWO, new Roster(before.founders(), after), new NoConnections() {
+            @Override
+            public void send(NodeId to, byte[] payload) {
+                sick.received(TWO, payload);
+            }
+        });
+        two.connected(SELF);
+        two.turn(0);
+        Configuration voters = new Configuration(before.founders(), Set.of(), true);
+        MemberRequests requests = new MemberRequests(
+                sick, new Replaced(new Mailbox<>(1, Input::bytes), false, Optional.of(voters)), List::of);
+
+        assertEquals(
+                THREE, ((Response.Members) requests.members()).members().get(2).id());
+    }
+
+    @Test
+    void aServerThatIsRefusedDoesNotSpeakForFixedMembers() {
+        Roster roster = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1"), id -> Long.parseLong(id.name()));
+        Membership replaced = membership(SELF, roster, new NoConnections());
+        replaced.refused(TWO, new Refusal(Refusal.Reason.FOLDER, "server 1 was replaced"));
+        replaced.turn(0);
+        MemberRequests requests = new MemberRequests(
+                replaced, new Replaced(new Mailbox<>(1, Input::bytes), false, Optional.empty()), List::of);
+
+        assertRefused(Cause.NOT_NOW, "server 1 was replaced", requests.members());
     }
 
     private static Membership membership(NodeId id, Roster roster, ServerConnections network) {

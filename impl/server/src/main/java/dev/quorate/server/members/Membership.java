@@ -209,6 +209,11 @@ public final class Membership implements Service, Transport.Handler {
         return Sets.union(roster.members().keySet(), told.members().keySet());
     }
 
+    /** The servers that were admitted and not removed, also if this one could not save that. Any thread may ask. */
+    public Set<NodeId> unremoved() {
+        return Sets.filter(heardOf(), id -> !wasRemoved(id));
+    }
+
     /** The servers that this one is connected to. Any thread may ask. */
     public List<NodeId> connected() {
         return List.copyOf(connected);
