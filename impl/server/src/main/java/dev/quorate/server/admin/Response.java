@@ -75,7 +75,7 @@ public sealed interface Response {
         NEW,
         /** It was added or replaced, but does not take part yet. Or its disk is full, or hangs. */
         JOINING,
-        /** It votes or learns, but the cluster does not know its data folder. */
+        /** The roster has no data folder for it: it votes or learns without one, or a change is not saved yet. */
         UNKNOWN
     }
 

@@ -78,7 +78,9 @@ final class AdminCommand {
             case AWAY -> "not connected";
             case JOINING -> "connected, but not up to date, or its disk is full or hangs; see quorate admin status";
             case UNKNOWN ->
-                isMember ? "its data folder is not known" : "is removed, but no majority has saved that yet";
+                isMember
+                        ? "its data folder is not known"
+                        : "its admission or removal is not saved yet; repeat the command";
             case NEW ->
                 isMember
                         ? "has lost its data; to let it take part again: quorate admin replace " + member.id()

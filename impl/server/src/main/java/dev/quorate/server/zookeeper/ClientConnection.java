@@ -239,7 +239,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean hasRoom() {
-        return replies.bytes() + packets.getFirst().readableBytes() <= FEW_BYTES || port.admitsRequestOf(this);
+        long next = (long) packets.getFirst().readableBytes() * client.expansion();
+        return replies.bytes() + next <= FEW_BYTES || port.admitsRequestOf(this);
     }
 
     /**

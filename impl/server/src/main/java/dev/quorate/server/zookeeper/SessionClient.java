@@ -43,6 +43,9 @@ final class SessionClient {
     /** Each write takes all identities of its client into the log. This is enough for a hundred passwords. */
     private static final int MAX_IDENTITY_CHARACTERS = 4096;
 
+    /** The length of an entry {@code auth} in a packet. */
+    private static final int ENTRY_BYTES = 16;
+
     /** The number in the header of an event, which answers no request. */
     private static final int EVENT = -1;
 
@@ -60,6 +63,7 @@ final class SessionClient {
     private final SignsOfLife signs;
 
     private List<Identity> identities = List.of();
+    private int expansion = 1;
     private Optional<Answer.Connected> session = Optional.empty();
 
     /** The session that is on its way to this connection. */
@@ -181,7 +185,7 @@ final class SessionClient {
         } else if (request.getSessionId() == 0 && sessions().byId().size() >= MAX_SESSIONS) {
             throw new IOException("there are " + MAX_SESSIONS + " sessions already");
         }
-        identities = connection.identities();
+        identify(connection.identities());
         int timeout = Math.max(port.config.minTimeout(), Math.min(port.config.maxTimeout(), request.getTimeOut()));
         frontEnd.addConnecting(this);
         connection.pause();
@@ -327,7 +331,7 @@ final class SessionClient {
             replyAndEnd(place, header, ReplyBody.failed(ErrorCode.AUTH_FAILED).withZxid(0));
             return;
         }
-        identities = all;
+        identify(all);
         mayRead = Acl.allows(lastList, Acl.READ, identities);
         reply(place, header, () -> ReplyBody.of().withZxid(0));
     }
@@ -442,6 +446,19 @@ final class SessionClient {
 
     long session() {
         return session.orElseThrow().session();
+    }
+
+    private void identify(List<Identity> all) {
+        identities = all;
+        expansion = 1 + all.stream().mapToInt(one -> ENTRY_BYTES + one.length()).sum() / (2 * ENTRY_BYTES);
+    }
+
+    /**
+     * How many times its length a request counts before it is read. Each {@code auth} in a list stands for all identities.
+     * Suppose that 240 clients have a hundred each: with 4 kB for each client, they could add 480 MB to the state at once.
+     */
+    int expansion() {
+        return expansion;
     }
 
     List<Identity> identities() {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -247,6 +248,28 @@ class ClientPortTest {
                 -1);
         assertTrue(WriteCost.of(new Operation.Multi(List.of(part)), client) <= WriteCost.MAX);
         assertTrue(WriteCost.of(new Operation.Multi(Collections.nCopies(3000, part)), client) > WriteCost.MAX);
+    }
+
+    @Test
+    void aShortRequestThatManyIdentitiesExpandWaitsForRoom() throws IOException {
+        List<ACL> own = List.of(new ACL(31, new Id("auth", "")));
+        try (RawClient many = client()) {
+            for (int user = 0; user < 100; user++) {
+                byte[] password = (user + ":p").getBytes(StandardCharsets.UTF_8);
+                many.send(-4, OpCode.AUTH, new AuthPacket(0, "digest", password));
+                assertEquals(0, many.header().getErr());
+            }
+            Executor thread = port.frontEnd.host().thread();
+            CompletableFuture.runAsync(() -> port.countRequests(1L << 30), thread)
+                    .join();
+            many.send(1, OpCode.CREATE, new CreateRequest("/a", new byte[0], own, 0));
+            try (RawClient plain = client()) {
+                plain.send(1, OpCode.CREATE, create("/a", 0));
+                assertEquals(0, plain.header().getErr());
+            }
+            thread.execute(() -> port.countRequests(-(1L << 30)));
+            assertEquals(ErrorCode.NODE_EXISTS.number(), many.header().getErr());
+        }
     }
 
     @Test
