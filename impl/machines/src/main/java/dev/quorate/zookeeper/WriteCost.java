@@ -40,6 +40,12 @@ public final class WriteCost {
     /** With a new list, the data is hashed again. It may have a megabyte, and the JVM may not have compiled that code yet. */
     private static final int PER_NEW_LIST = 256 << 10;
 
+    /** The memory of a znode, with a sequence number and its place in an index. */
+    private static final int ZNODE_BYTES = 500;
+
+    /** That of an entry in its list. */
+    private static final int ENTRY_BYTES = 128;
+
     private WriteCost() {}
 
     /** The cost of an operation of a client with these identities; more than {@link #MAX} if it must be refused. */
@@ -59,6 +65,29 @@ public final class WriteCost {
             return ofPath(set.path());
         }
         return ofPath(operation instanceof Delete delete ? delete.path() : ((Check) operation).path());
+    }
+
+    /** By how many bytes an operation can let the state grow. A name is also in the path that an index has. */
+    public static long growth(Operation operation, List<Identity> client) {
+        if (operation instanceof Multi multi) {
+            return multi.operations().stream()
+                    .mapToLong(part -> growth(part, client))
+                    .sum();
+        } else if (operation instanceof Create create) {
+            return ZNODE_BYTES
+                    + 2L * Character.BYTES * create.path().length()
+                    + create.data().orElse("").length()
+                    + bytes(create.acl(), client);
+        } else if (operation instanceof SetAcl set) {
+            return bytes(set.acl(), client);
+        }
+        return operation instanceof SetData set ? set.data().orElse("").length() : 0;
+    }
+
+    private static long bytes(List<Acl> list, List<Identity> client) {
+        return list.equals(Acl.OPEN)
+                ? 0
+                : ENTRY_BYTES * entries(list, client) + Character.BYTES * Acl.characters(list, client);
     }
 
     /** What the end of a session costs. It deletes all ephemeral znodes in one step. */
@@ -90,10 +119,14 @@ public final class WriteCost {
     }
 
     /** Each {@code auth} stands for all identities of the client. */
-    private static long ofList(List<Acl> list, List<Identity> client) {
-        long entries = list.stream()
+    private static long entries(List<Acl> list, List<Identity> client) {
+        return list.stream()
                 .mapToLong(entry -> entry.identity().scheme().equals("auth") ? client.size() : 1)
                 .sum();
+    }
+
+    private static long ofList(List<Acl> list, List<Identity> client) {
+        long entries = entries(list, client);
         long characters = Acl.characters(list, client);
         long ofAddresses = list.stream()
                 .map(Acl::identity)

@@ -89,7 +89,7 @@ public final class ServerParts {
     public ServerParts(ServerConfig config, Host host) {
         this.config = config;
         this.host = host;
-        quota = new ClusterQuota(config.id(), config.replica().quota(), this::voters);
+        quota = new ClusterQuota(config.id(), config.replica().quota(), this::voters, this::servers);
         storage = open();
 
         mailbox = config.replica().mailbox();
@@ -126,6 +126,10 @@ public final class ServerParts {
                 .configuration()
                 .map(now -> now.voters().stream().map(NodeNames::server).collect(Collectors.toSet()))
                 .orElseGet(() -> membership.roster().founders());
+    }
+
+    private int servers() {
+        return membership.unremoved().size();
     }
 
     Response.ServerStatus standing() {

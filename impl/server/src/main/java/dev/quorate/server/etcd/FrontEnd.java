@@ -427,10 +427,12 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
                 request, isFull(), hasState() ? state().leases().byId().size() : 0);
         whenServing(call, RequestCost.inMemory(request), () -> {
             RequestChecks.checkDeletions(request, state());
-            Waiting one = new Waiting(
-                    call,
-                    RequestCost.inLog(request, state().store(), longValues, pending),
-                    RequestCost.longPuts(request));
+            RequestCost cost = RequestCost.inLog(request, state().store(), longValues, pending);
+            if (RequestChecks.needsSpace(request)
+                    && !service.hasRoom(pending.plus(cost).bytes())) {
+                throw Errors.tooManyRequests();
+            }
+            Waiting one = new Waiting(call, cost, RequestCost.longPuts(request));
             submitted++;
             Submission submission = new Submission(connection.orElseThrow(), submitted, request);
             replica.request(() -> service.submit(

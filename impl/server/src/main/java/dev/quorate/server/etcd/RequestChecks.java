@@ -89,7 +89,7 @@ final class RequestChecks {
         return Errors.of(Code.INVALID_ARGUMENT, "request is too large");
     }
 
-    private static boolean needsSpace(Request request) {
+    static boolean needsSpace(Request request) {
         return request instanceof Request.Put
                 || request instanceof Request.Grant
                 || (request instanceof Request.Txn txn && txn.allOperations().anyMatch(Request.Put.class::isInstance));

@@ -226,6 +226,11 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota.forWrites();
     }
 
+    @Override
+    public boolean hasRoom(long growth) {
+        return quota.hasRoom(growth);
+    }
+
     /**
      * Long values waste a sixth of the heap. The later states need half as much again for their log and their snapshots. One that is
      * being loaded may be the largest.

@@ -108,6 +108,11 @@ public interface ReplicatedService<C, A, S> {
     /** Whether the state has reached its quota. The front end should refuse commands that need more space. */
     boolean isFull();
 
+    /** Whether this server's open commands may add this many bytes to the state, while those of the others do the same. */
+    default boolean hasRoom(long growth) {
+        return true;
+    }
+
     /** Announces that a backup holds the present state. Any thread may ask the result whether there is still room for it. */
     default BooleanSupplier roomForPresentState() {
         return () -> true;

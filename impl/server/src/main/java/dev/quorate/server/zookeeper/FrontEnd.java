@@ -70,6 +70,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private boolean admitting;
     private final AtomicLong behind = new AtomicLong();
 
+    /** What the open writes may add to the state, even if their clients have left. After an interruption, a new count begins. */
+    private AtomicLong growth = new AtomicLong();
+
     /** The latest skipped state, until the port's thread takes it. Only the replica's thread uses the field. */
     private AtomicReference<State> skippedTo = new AtomicReference<>();
 
@@ -190,6 +193,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         List.copyOf(clients.values()).forEach(SessionClient::disconnect);
         List.copyOf(connecting).forEach(SessionClient::disconnect);
         connecting.clear();
+        growth = new AtomicLong();
     }
 
     @Override
@@ -296,6 +300,16 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
                 service.submit(transaction, outcome -> thread.afterTurn(() -> answered.accept(outcome.answer()))));
     }
 
+    /** The same for a write that may add this many bytes to the state. */
+    void submit(Transaction transaction, long bytes, Consumer<Answer> answered) {
+        AtomicLong counted = growth;
+        counted.addAndGet(bytes);
+        submit(transaction, answer -> {
+            counted.addAndGet(-bytes);
+            answered.accept(answer);
+        });
+    }
+
     /** Waits until this server has applied everything that any client knows to be applied. */
     void sync(Runnable caughtUp) {
         service.sync(() -> thread.afterTurn(caughtUp));
@@ -310,6 +324,11 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     boolean isFull() {
         return service.isFull();
+    }
+
+    /** Whether another write may add this many bytes. */
+    boolean hasRoom(long bytes) {
+        return bytes == 0 || service.hasRoom(growth.get() + bytes);
     }
 
     void touch(long session) {

@@ -86,8 +86,7 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
                 return () -> reply(code, Reads.getEphemerals(state(), client.session(), prefix));
             }
             case WHO_AM_I -> {
-                return () -> ReplyBody.of(new WhoAmIResponse(
-                        identities().stream().map(ReadRequests::info).toList()));
+                return () -> whoAmI(identities());
             }
             case MULTI_READ -> {
                 return several(packet, place);
@@ -172,6 +171,12 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
             return new GetAllChildrenNumberResponse(count.number());
         }
         return new GetEphemeralsResponse(((Answer.Paths) answer).paths());
+    }
+
+    /** A thousand such replies may wait for one client, so they must not have copies of its names. */
+    static ReplyBody whoAmI(List<Identity> identities) {
+        return ReplyBody.of(new LateRecord(() ->
+                new WhoAmIResponse(identities.stream().map(ReadRequests::info).toList())));
     }
 
     /** The hash of a password is not shown. */

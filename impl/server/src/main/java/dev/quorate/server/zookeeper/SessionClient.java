@@ -63,7 +63,7 @@ final class SessionClient {
     private final SignsOfLife signs;
 
     private List<Identity> identities = List.of();
-    private int expansion = 1;
+    private int identityBytes;
     private Optional<Answer.Connected> session = Optional.empty();
 
     /** The session that is on its way to this connection. */
@@ -340,7 +340,10 @@ final class SessionClient {
     private void sync(SyncRequest sync, RequestHeader header, Place place) {
         connection.pause();
         frontEnd.sync(() -> {
-            reply(place, header, () -> ReplyBody.of(new SyncResponse(sync.getPath())));
+            reply(place, header, () -> {
+                connection.reserve(2L * String.valueOf(sync.getPath()).length());
+                return ReplyBody.of(new SyncResponse(sync.getPath()));
+            });
             connection.resume();
         });
     }
@@ -387,10 +390,15 @@ final class SessionClient {
         } else if (frontEnd.isFull() && RequestValidation.needsSpace(write.operation())) {
             throw noRoom("the data have reached the quota");
         }
+        long growth = WriteCost.growth(write.operation(), identities);
+        if (!frontEnd.hasRoom(growth)) {
+            throw noRoom("the open writes would add too much data at once");
+        }
         reserveForEnd(WriteCost.addedToEnd(write.operation()));
         writes++;
-        place.grow(cost);
-        frontEnd.submit(transaction, answer -> {
+        // Even an empty multi takes all identities into the log.
+        place.grow(cost + identityBytes);
+        frontEnd.submit(transaction, growth, answer -> {
             if (answer instanceof Answer.Ignored || answer.equals(new Answer.Failed(ErrorCode.SESSION_MOVED))) {
                 connection.close();
             } else {
@@ -450,7 +458,7 @@ final class SessionClient {
 
     private void identify(List<Identity> all) {
         identities = all;
-        expansion = 1 + all.stream().mapToInt(one -> ENTRY_BYTES + one.length()).sum() / (2 * ENTRY_BYTES);
+        identityBytes = all.stream().mapToInt(one -> ENTRY_BYTES + one.length()).sum();
     }
 
     /**
@@ -458,7 +466,7 @@ final class SessionClient {
      * Suppose that 240 clients have a hundred each: with 4 kB for each client, they could add 480 MB to the state at once.
      */
     int expansion() {
-        return expansion;
+        return 1 + identityBytes / (2 * ENTRY_BYTES);
     }
 
     List<Identity> identities() {
@@ -477,6 +485,13 @@ final class SessionClient {
 
     void disconnect() {
         connection.close();
+    }
+
+    /** The end of a connection is reported only after the round, when a whole herd may have set too many watches. */
+    void dropWatchesIfClosed() {
+        if (!connection.isOpen()) {
+            closed();
+        }
     }
 
     /** The connection has ended. Nothing more will arrive. */

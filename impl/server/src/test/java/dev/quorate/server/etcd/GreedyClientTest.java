@@ -45,6 +45,7 @@ class GreedyClientTest {
     private final FrontEnd frontEnd =
             new FrontEnd(new AtOnce(), new OneServer(), FrontEndHost.of(thread.eventLoop()), helper::add);
     private State state = StateMachine.initial();
+    private long room = Long.MAX_VALUE;
 
     /** A cluster that applies each request at once. */
     private final class AtOnce implements ReplicatedService<Submission, Answer, State> {
@@ -72,6 +73,11 @@ class GreedyClientTest {
         @Override
         public boolean isFull() {
             return false;
+        }
+
+        @Override
+        public boolean hasRoom(long growth) {
+            return growth <= room;
         }
     }
 
@@ -157,6 +163,19 @@ class GreedyClientTest {
         frontEnd.submit(Request.Put.of("a", ""), new NotingCall("busy", 1, any -> {}), answers::add);
         thread.runPendingTasks();
         assertEquals(1, answers.size());
+    }
+
+    @Test
+    void openWritesMustFitIntoTheOtherServers() {
+        room = 15_000;
+        frontEnd.serving(state);
+        thread.runPendingTasks();
+        Request put = Request.Put.of("a", "x".repeat(10_000));
+        Call call = new NotingCall("greedy", 1, any -> {});
+        frontEnd.submit(put, call, any -> {});
+        assertThrows(StatusException.class, () -> frontEnd.submit(put, call, any -> {}));
+        thread.runPendingTasks();
+        frontEnd.submit(put, call, any -> {});
     }
 
     @Test

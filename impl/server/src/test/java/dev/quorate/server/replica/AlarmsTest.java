@@ -278,6 +278,27 @@ class AlarmsTest {
     }
 
     @Test
+    void theOpenWritesOfALargerServerMustFitIntoTheOthers() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(256 << 20), 1)) {
+            NodeId larger = TestAdapters.NODES.get(0);
+            cluster.quotas.put(larger, 4L << 30);
+            cluster.restart(larger, cluster.disk(larger));
+            cluster.pass(2 * StateComparison.EVERY_MICROS);
+            assertTrue(cluster.at(larger).quota.hasRoom(48 << 20));
+            assertFalse(cluster.at(larger).quota.hasRoom(100 << 20));
+        }
+    }
+
+    @Test
+    void learnersTakeTheirSharesOfTheOpenWrites() {
+        NodeId self = TestAdapters.NODES.get(0);
+        ClusterQuota quota = new ClusterQuota(self, 256 << 20, () -> Set.copyOf(TestAdapters.NODES), () -> 6);
+        quota.beginRound();
+        assertTrue(quota.hasRoom(24 << 20));
+        assertFalse(quota.hasRoom(48 << 20));
+    }
+
+    @Test
     void aLargerServerHeedsASmallerOneRightAfterItsStart() {
         try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(400), 1)) {
             NodeId larger = TestAdapters.NODES.get(0);

@@ -173,7 +173,10 @@ final class Replicas implements AutoCloseable {
         Running(NodeId id) {
             this.id = id;
             quota = new ClusterQuota(
-                    id, quotas.getOrDefault(id, options.quota()), () -> Set.copyOf(TestAdapters.NODES));
+                    id,
+                    quotas.getOrDefault(id, options.quota()),
+                    () -> Set.copyOf(TestAdapters.NODES),
+                    TestAdapters.NODES::size);
             Options sizes = new Options(1 << 20, 1 << 16, 1 << 28, random::nextLong);
             ClusterKind kind = new ClusterKind(engines.protocol(), tree ? new TreeMachine() : new EtcdMachine());
             storage = Storage.open(

@@ -41,7 +41,7 @@ public class ForwardingServiceRaceTest {
             (to, payload) -> sent(payload),
             () -> STATUS,
             2000,
-            new ClusterQuota(SELF, Long.MAX_VALUE, Set::of),
+            new ClusterQuota(SELF, Long.MAX_VALUE, Set::of, () -> 1),
             Long.MAX_VALUE,
             () -> 1,
             () -> 0);

@@ -238,6 +238,12 @@ class ClientPortTest {
     }
 
     @Test
+    void aWaitingReplyHasNoCopyOfTheIdentities() {
+        ReplyBody reply = ReadRequests.whoAmI(List.of(new Identity("digest", "a:b")));
+        assertTrue(reply.records().get(0) instanceof LateRecord);
+    }
+
+    @Test
     void theListsOfAMultiAreLimitedTogether() {
         List<Identity> client = List.of(new Identity("digest", "a:" + "b".repeat(4000)));
         Operation part = new Operation.Create(
@@ -248,6 +254,24 @@ class ClientPortTest {
                 -1);
         assertTrue(WriteCost.of(new Operation.Multi(List.of(part)), client) <= WriteCost.MAX);
         assertTrue(WriteCost.of(new Operation.Multi(Collections.nCopies(3000, part)), client) > WriteCost.MAX);
+    }
+
+    @Test
+    void evenShortWritesOfClientsThatHaveLeftCountForTheQuota() throws IOException, InterruptedException {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        service.limitGrowth(4000);
+        try (RawClient second = client()) {
+            try (RawClient first = client()) {
+                service.stallUntil(end);
+                service.touches.drainPermits();
+                first.send(1, OpCode.CREATE, new CreateRequest("/a", new byte[3000], OPEN, 0));
+                service.touches.acquire();
+            }
+            second.send(1, OpCode.CREATE, new CreateRequest("/b", new byte[3000], OPEN, 0));
+            assertEquals(ErrorCode.SYSTEM_ERROR.number(), second.header().getErr());
+        } finally {
+            end.complete(null);
+        }
     }
 
     @Test
@@ -269,6 +293,30 @@ class ClientPortTest {
             }
             thread.execute(() -> port.countRequests(-(1L << 30)));
             assertEquals(ErrorCode.NODE_EXISTS.number(), many.header().getErr());
+        }
+    }
+
+    @Test
+    void anOpenWriteCountsWithTheIdentitiesOfItsClient() throws IOException, InterruptedException {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        try (RawClient client = client()) {
+            byte[] password = ("u".repeat(4000) + ":p").getBytes(StandardCharsets.UTF_8);
+            client.send(-4, OpCode.AUTH, new AuthPacket(0, "digest", password));
+            assertEquals(0, client.header().getErr());
+            service.stallUntil(end);
+            service.touches.drainPermits();
+            client.send(1, OpCode.MULTI, Multi.END);
+            service.touches.acquire();
+            Executor thread = port.frontEnd.host().thread();
+            long open = CompletableFuture.supplyAsync(
+                            () -> port.connections.stream()
+                                    .mapToLong(one -> one.replies.bytes())
+                                    .sum(),
+                            thread)
+                    .join();
+            assertTrue(open > 4000, open + " bytes");
+        } finally {
+            end.complete(null);
         }
     }
 

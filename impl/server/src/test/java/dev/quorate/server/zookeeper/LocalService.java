@@ -27,6 +27,7 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
 
     final Semaphore touches = new Semaphore(0);
     private volatile boolean isFull;
+    private volatile long room = Long.MAX_VALUE;
     private final AtomicBoolean losesNext = new AtomicBoolean();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private static final long CHECK_MILLIS = 50;
@@ -140,6 +141,16 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
     @Override
     public boolean isFull() {
         return isFull;
+    }
+
+    @Override
+    public boolean hasRoom(long growth) {
+        return growth <= room;
+    }
+
+    /** Lets open writes add only this many bytes. */
+    void limitGrowth(long bytes) {
+        room = bytes;
     }
 
     /** Answers nothing until this completes. */
