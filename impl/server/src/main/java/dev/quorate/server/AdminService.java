@@ -59,12 +59,11 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
     }
 
     private Optional<Response> guard(Call call, Request request) {
-        if (request instanceof Request.Status || request instanceof Request.Members) {
-            // A server of another cluster would take these members for its own, and might call its change done.
+        if (hasUnknownFolder(call) && !hasEarlierFolder(call)) {
+            // A server of another cluster would take any answer for that of its own, and might call its change done.
             // One that removes itself must still see when all have saved that.
-            if (hasUnknownFolder(call) && !hasRemovedId(call)) {
-                throw notAMember();
-            }
+            throw notAMember();
+        } else if (request instanceof Request.Status || request instanceof Request.Members) {
             return Optional.empty();
         } else if (request instanceof Request.ChangeMember change
                 && change.step() == Request.MemberStep.FORGET
@@ -86,8 +85,7 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
         Optional<String> superuser = parts.config.superuser();
         if (hasUnknownFolder(call)
                 || (wasRemoved && call.header(Connector.FOLDER).isPresent())) {
-            // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
-            // Or it is removing itself, and this server has not saved that yet.
+            // Not a refusal for good: the caller may be removing itself, and another server may answer that.
             throw notAMember();
         } else if (wasRemoved) {
             return Optional.of("this is the certificate of a server that was removed");
@@ -107,9 +105,9 @@ record AdminService(ServerParts parts, Executor replicaLoop) {
         return new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
     }
 
-    private boolean hasRemovedId(Call call) {
-        return parts.view().formerMembers().stream()
-                .anyMatch(id -> call.header(Connector.SERVER).equals(Optional.of(Connector.encode(id))));
+    private boolean hasEarlierFolder(Call call) {
+        return parts.membership.earlierFolders().stream()
+                .anyMatch(folder -> call.header(Connector.FOLDER).equals(Optional.of(folder.toString())));
     }
 
     private boolean hasRemovedKey(Call call) {

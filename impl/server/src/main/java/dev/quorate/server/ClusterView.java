@@ -77,6 +77,14 @@ record ClusterView(
     }
 
     @Override
+    public boolean mayBeRemoved(Set<String> names) {
+        // A request can wait until this server has joined. And it joins only if none in its start command was removed.
+        boolean isUnknown = !membership.hasJoined()
+                && membership.roster().founders().stream().map(NodeId::name).noneMatch(names::contains);
+        return isUnknown || wasRemoved(names);
+    }
+
+    @Override
     public boolean wasRemoved(Set<String> names) {
         Set<NodeId> named = Sets.filter(membership.heardOf(), id -> names.contains(id.name()));
         return !named.isEmpty() && named.stream().allMatch(membership::wasRemoved);
@@ -202,13 +210,7 @@ record ClusterView(
                     String proof = config.superuser()
                             .map(hash -> Connector.proof(hash, folder))
                             .orElse("");
-                    var self = Map.of(
-                            Connector.SERVER,
-                            membership.self().name(),
-                            Connector.FOLDER,
-                            folder,
-                            Connector.PROOF,
-                            proof);
+                    var self = Map.of(Connector.FOLDER, folder, Connector.PROOF, proof);
                     try (AdminClient client =
                             AdminClient.open(servers, config.cluster(), config.tls(), self, TIMEOUT)) {
                         action.accept(client);

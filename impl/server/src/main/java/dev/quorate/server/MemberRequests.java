@@ -212,6 +212,9 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         if (lost.isPresent() && role != Role.REMOVED) {
             // A late request. The operator's command will see the lost node, and remove it first.
             return new Response.Begun();
+        } else if (role == Role.LEARNER && now.get().role(member) == Role.VOTER) {
+            // A late one, too. Another command has promoted the server meanwhile, and has said so.
+            return new Response.Begun();
         }
         NodeId node = lost.orElse(membership.roster().node(member));
         Set<NodeId> voters = new TreeSet<>(now.get().voters());

@@ -99,6 +99,15 @@ class MemberRequestsTest {
     }
 
     @Test
+    void aLateRequestDoesNotMakeALearnerOfAVoter() {
+        MemberRequests requests = firstOfThree();
+        takesPart(THREE, requests.membership());
+        Response response = requests.change(new Request.ChangeMember(THREE, Request.MemberStep.LEARN));
+        assertInstanceOf(Response.Begun.class, response);
+        assertTrue(requests.replica().mailbox().isEmpty());
+    }
+
+    @Test
     void theFoundingIsNotDoneBeforeAllServersHaveJoined() {
         MemberRequests requests = firstOfThree();
         String code = requests.membership().roster().code();

@@ -15,6 +15,7 @@ import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -52,8 +53,13 @@ class MembersTest {
             Await.until(
                     "it hears that it was removed",
                     () -> cluster.server(ONE).trouble().startsWith("server 1 was removed from the cluster"));
+            long removed = cluster.server(ONE).parts.membership().introduction().folder();
             cluster.stop(ONE);
-            checkThatARepeatedRemovalIsOnlyAnswered(cluster.server(cluster.other(cluster.leader())));
+            Server follower = cluster.server(cluster.other(cluster.leader()));
+            // The removed server itself may ask for it. If the leader took this step, it could undo a later admission.
+            Await.until("it says that it is done", () -> forgetOne(follower, removed) instanceof Response.Begun);
+            // Another cluster with the same name may have a server 1, too.
+            assertThrows(CompletionException.class, () -> forgetOne(follower, removed + 1));
             cluster.stop(cluster.leader());
             assertEquals(
                     Optional.of("v"),
@@ -62,16 +68,14 @@ class MembersTest {
         }
     }
 
-    /** The removed server itself may ask for it. If the leader took this step, it could undo a later admission. */
-    private static void checkThatARepeatedRemovalIsOnlyAnswered(Server follower) throws IOException {
+    private static Response forgetOne(Server server, long askersFolder) {
         byte[] forget = Wire.write(new Request.ChangeMember(ONE, Request.MemberStep.FORGET));
-        try (Connector stranger =
-                new Connector(Map.of(Connector.CLUSTER, "quorate", Connector.FOLDER, "1"), Optional.empty())) {
-            Await.until(
-                    "the follower says that it is done",
-                    () -> Wire.response(stranger.ask(follower.address(), forget, Duration.ofSeconds(60))
-                                    .join())
-                            instanceof Response.Begun);
+        var headers = Map.of(Connector.CLUSTER, "quorate", Connector.FOLDER, Long.toString(askersFolder));
+        try (Connector asker = new Connector(headers, Optional.empty())) {
+            return Wire.response(
+                    asker.ask(server.address(), forget, Duration.ofSeconds(60)).join());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -196,6 +196,21 @@ class OperatorsTest {
         }
     }
 
+    /** Otherwise, the request of a removed server would wait, and be carried out when this one has joined. */
+    @Test
+    void aNewServerServesNoServerThatItDoesNotList() throws Exception {
+        TestAuthority authority = new TestAuthority(folder);
+        authority.issue("1", Purpose.NODE);
+        authority.issue("2", Purpose.NODE);
+        var members = Map.of(ONE, Transport.Config.local(Ports.free(1).get(0)));
+        try (Server waiting = Server.start(secure(ONE, members, false))) {
+            InetSocketAddress port = waiting.etcdAddress().orElseThrow();
+            String request = "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            assertTrue(answers(context(tls("1")), port, request));
+            assertFalse(answers(context(tls("2")), port, request));
+        }
+    }
+
     private ServerConfig secure(NodeId id, Map<NodeId, InetSocketAddress> members, boolean servesZooKeeper) {
         Tls files = tls(id.name());
         ServerConfig config = Configs.withTls(

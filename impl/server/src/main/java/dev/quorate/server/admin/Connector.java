@@ -29,9 +29,6 @@ public final class Connector implements AutoCloseable {
     /** The header with the data folder of a server that asks for its clients. It is no secret, and grants no rights. */
     public static final String FOLDER = "quorate-folder";
 
-    /** The header with the id of such a server. */
-    public static final String SERVER = "quorate-server";
-
     /** The header with which such a server shows that it knows the superuser's hash; see {@link #proof}. */
     public static final String PROOF = "quorate-proof";
 

@@ -96,7 +96,7 @@ public final class EtcdPort implements AutoCloseable {
         Future<?> unused = port.thread().scheduleWithFixedDelay(report, 0, HEALTH_MILLIS, TimeUnit.MILLISECONDS);
         unused = port.thread().scheduleWithFixedDelay(port::secondPassed, 1, 1, TimeUnit.SECONDS);
         try {
-            port.listen(config.bind(), config.tls(), view::wasRemoved);
+            port.listen(config.bind(), config.tls(), view::mayBeRemoved);
         } catch (IOException e) {
             port.close();
             throw e;

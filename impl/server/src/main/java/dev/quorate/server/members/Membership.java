@@ -69,6 +69,8 @@ public final class Membership implements Service, Transport.Handler {
     /** What members have told this server, whether or not it could save that. A sick disk must delay no removal. */
     private volatile Roster told;
 
+    private final Set<Long> earlierFolders = ConcurrentHashMap.newKeySet();
+
     private volatile boolean joined;
     private volatile String trouble = "";
 
@@ -212,6 +214,11 @@ public final class Membership implements Service, Transport.Handler {
     /** The servers that were admitted and not removed, also if this one could not save that. Any thread may ask. */
     public Set<NodeId> unremoved() {
         return Sets.filter(heardOf(), id -> !wasRemoved(id));
+    }
+
+    /** The data folders in earlier rosters of this process. No other cluster has them. Any thread may ask. */
+    public Set<Long> earlierFolders() {
+        return Set.copyOf(earlierFolders);
     }
 
     /** The servers that this one is connected to. Any thread may ask. */
@@ -583,7 +590,10 @@ public final class Membership implements Service, Transport.Handler {
             // Only a member is believed: a new server also names other new ones, which nobody has admitted.
             // Others may know that this server was replaced or removed. Then they refuse it, but it stays who it is.
             Member me = roster.entry(self);
-            change(roster.merge(notice.roster()).with(self, me));
+            Roster merged = roster.merge(notice.roster()).with(self, me);
+            // It has named its address when it connected, but the disk may have been full then.
+            Member sender = merged.entry(notice.from()).at(notice.sender().address());
+            change(merged.with(notice.from(), sender));
         }
     }
 
@@ -715,6 +725,9 @@ public final class Membership implements Service, Transport.Handler {
 
     private void use(Roster next) {
         Roster before = roster;
+        if (joined) {
+            before.present().values().forEach(member -> earlierFolders.add(member.folder()));
+        }
         roster = next;
         next.members().forEach((id, member) -> {
             if (!id.equals(self)) {

@@ -46,7 +46,10 @@ public final class RevocationCheck extends ChannelInboundHandlerAdapter {
                 || !wasRemoved.test(owner.get().names())) {
             return true;
         }
-        log.warn("removed", "closed a connection with " + owner.get() + ": that server was removed");
+        log.warn(
+                "removed",
+                "closed a connection with " + owner.get()
+                        + ": that server was removed, or this one is new and does not know it");
         NettyChannels.close(context);
         return false;
     }

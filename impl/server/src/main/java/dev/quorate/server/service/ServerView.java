@@ -39,6 +39,11 @@ public interface ServerView {
         return false;
     }
 
+    /** Like {@link #wasRemoved}, but also true for any stranger while this server has not joined, and so cannot know. */
+    default boolean mayBeRemoved(Set<String> names) {
+        return false;
+    }
+
     /** The names of all removed servers. */
     default Set<String> formerMembers() {
         return Set.of();

@@ -172,7 +172,7 @@ public final class ClientPort implements AutoCloseable {
             return;
         }
         tls.ifPresent(context -> channel.pipeline()
-                .addLast(context.acceptor(channel, HANDSHAKE), new RevocationCheck(view::wasRemoved, log)));
+                .addLast(context.acceptor(channel, HANDSHAKE), new RevocationCheck(view::mayBeRemoved, log)));
         ClientConnection connection = new ClientConnection(this);
         connections.add(connection);
         channel.closeFuture().addListener(closed -> connections.remove(connection));

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -213,6 +214,32 @@ class MembershipTest {
         hears(TWO, FOUNDED.with(THREE, FOUNDED.members().get(THREE).byLeaderOf(2)));
         assertEquals(
                 Optional.of(new Member(1, 3, "moved:1", 0, 2)), one.roster().member(THREE));
+    }
+
+    @Test
+    void anAddressThatCouldNotBeSavedIsLearnedFromTheNextNotice() {
+        AtomicBoolean isFull = new AtomicBoolean(true);
+        Membership server = new Membership(
+                ONE,
+                false,
+                FOUNDED,
+                Optional.of(FOUNDED),
+                silent,
+                roster -> {
+                    if (isFull.get()) {
+                        throw new DiskFullException("no space", new NoSpaceException("no space"));
+                    }
+                },
+                Runnable::run,
+                new Mailbox<>(10, Input::bytes));
+        server.introduced(THREE, new Introduction(3, 1, "moved:1"));
+        server.turn(0);
+        assertEquals(FOUNDED, server.roster());
+
+        isFull.set(false);
+        Roster moved = FOUNDED.with(THREE, FOUNDED.entry(THREE).at("moved:1"));
+        hear(server, new Notice(THREE, moved, 1, false, false));
+        assertEquals(moved, server.roster());
     }
 
     @Test
