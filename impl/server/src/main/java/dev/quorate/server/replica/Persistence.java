@@ -298,11 +298,15 @@ final class Persistence<S, E, M> {
                 .iterator();
     }
 
-    /** Whether a checkpoint was completed since the last call. */
+    /**
+     * Whether a checkpoint was completed since the last call.
+     *
+     * @throws DiskException if the disk failed
+     */
     boolean hasNewCheckpoint(long now) {
         try {
             return writing.poll().isPresent();
-        } catch (DiskException | DiskFullException e) {
+        } catch (DiskFullException e) {
             // Nothing is lost: the records that the checkpoint would have replaced are still there.
             LOG.warn("{}: could not write a checkpoint: {}", node, e.getMessage());
             rewriteAt = now + REWRITE_MICROS;

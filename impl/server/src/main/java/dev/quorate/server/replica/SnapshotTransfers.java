@@ -395,8 +395,10 @@ final class SnapshotTransfers implements Service {
                 one.written = saved.get().until();
                 one.lastNews = now;
                 progressed = true;
-                if (one.written == one.size || store.has(List.of(one.snapshot.command()))) {
+                if (one.written == one.size) {
                     fetch = Optional.empty();
+                } else if (store.has(List.of(one.snapshot.command()))) {
+                    end();
                 }
             }
         } catch (DiskException | DiskFullException | UncheckedIOException e) {

@@ -3,23 +3,27 @@ package dev.quorate.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
+import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.wire.Encoder;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -188,6 +192,7 @@ class LargeStateReplicaTest {
     }
 
     /** Once, a leader whose disk wrote 5 MB a second took no command for 14 s, until its snapshot was complete. */
+    @Tag("long")
     @Test
     void writesKeepPaceWithASlowSnapshot() {
         int keys = 4_000;
@@ -215,6 +220,7 @@ class LargeStateReplicaTest {
     }
 
     /** Once, it called its disk sick and fell silent, which stopped the cluster for 2 s. */
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void aNeededFollowerWithASlowerSnapshotSlowsTheClientsDown(TestAdapters engines) {
@@ -265,6 +271,7 @@ class LargeStateReplicaTest {
     }
 
     /** Once, it let a few writes through with each piece, and so stayed in office for hours. */
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void aLeaderWhoseSnapshotCrawlsResigns(TestAdapters engines) {
@@ -273,6 +280,7 @@ class LargeStateReplicaTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void ifTheOthersNeedThatLeaderItStaysAndRaisesAnAlarm(TestAdapters engines) {
@@ -437,6 +445,24 @@ class LargeStateReplicaTest {
 
             assertTrue(slow.replica.status().lastIndex() <= last + 2, slow.replica.status()::toString);
             assertCatchesUp(cluster, slow, tasks);
+        }
+    }
+
+    /** Once, it seemed healthy until the next write, although its storage had given up. */
+    @Test
+    void aDiskErrorInACheckpointStopsTheReplicaAtOnce() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS, 1)) {
+            Replicas.Running leader = cluster.leader();
+            List<Runnable> checkpoints = new ArrayList<>();
+            Executor others = leader.background;
+            leader.background = task -> (isCheckpoint() ? (Executor) checkpoints::add : others).execute(task);
+            while (checkpoints.isEmpty()) {
+                cluster.apply(cluster.put("k", "v"));
+            }
+            cluster.pass(Replicas.SECOND);
+            cluster.disks.get(cluster.id(leader)).broken = true;
+            checkpoints.get(0).run();
+            assertThrows(DiskException.class, () -> cluster.pass(Replicas.SECOND));
         }
     }
 

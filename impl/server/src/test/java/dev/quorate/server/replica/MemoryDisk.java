@@ -26,6 +26,9 @@ final class MemoryDisk implements Disk {
 
     volatile boolean refusesSnapshots;
 
+    /** Whether no file can be opened any more. */
+    volatile boolean broken;
+
     /** What happens to each snapshot as soon as it has its name. */
     volatile Consumer<Path> spoilsSnapshots = file -> {};
 
@@ -54,7 +57,7 @@ final class MemoryDisk implements Disk {
 
     @Override
     public DiskFile open(Path file) throws IOException {
-        if (refusesSnapshots && file.getParent().endsWith("snapshots")) {
+        if (broken || (refusesSnapshots && file.getParent().endsWith("snapshots"))) {
             throw new IOException("Input/output error");
         } else if (nearlyFull && !files.containsKey(file)) {
             throw new NoSpaceException("full");
