@@ -831,6 +831,28 @@
                 </configuration>
               </execution>
               <execution>
+                <!-- With -Dalone, the modules that -am adds to those of -pl are built, but not tested. -->
+                <id>test-alone</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source><![CDATA[
+                    names = session.getRequest().getSelectedProjects();
+                    isTested = names.isEmpty() || !session.getUserProperties().containsKey("alone");
+                    for (name : names) {
+                      folder = new File(session.getRequest().getBaseDirectory(), name).getCanonicalFile();
+                      isTested = isTested || name.endsWith(":" + project.getArtifactId())
+                          || folder.equals(project.getBasedir().getCanonicalFile());
+                    }
+                    if (!isTested) {
+                      project.getProperties().setProperty("skipTests", "true");
+                    }
+                  ]]></source>
+                </configuration>
+              </execution>
+              <execution>
                 <id>report-failed-tests</id>
                 <phase>post-integration-test</phase>
                 <goals>
