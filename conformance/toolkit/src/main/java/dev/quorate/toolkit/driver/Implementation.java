@@ -4,6 +4,7 @@ import dev.quorate.checker.engine.SpecGraph.Action;
 import dev.quorate.checker.engine.SpecGraph.Call;
 import dev.quorate.checker.engine.SpecGraph.State;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Similar;
 import dev.quorate.checker.value.Codec;
 import dev.quorate.checker.value.MismatchException;
 import dev.quorate.checker.value.Value;
@@ -381,25 +382,9 @@ final class Implementation {
         return methods.stream()
                 .filter(method -> !actions.containsKey(method))
                 .filter(method ->
-                        distance(Fitting.folded(method.getName()), wanted) <= Math.min(2, wanted.length() / 3))
+                        Similar.distance(Fitting.folded(method.getName()), wanted) <= Math.min(2, wanted.length() / 3))
                 .findFirst()
                 .map(method -> "  // instead of " + method.getName() + parameters(method))
                 .orElse("");
-    }
-
-    /** The number of letters to insert, delete or replace. */
-    private static int distance(String one, String other) {
-        int[] row = new int[other.length() + 1];
-        Arrays.setAll(row, i -> i);
-        for (int i = 1; i <= one.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= other.length(); j++) {
-                int changed = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(changed, Math.min(row[j], row[j - 1]) + 1);
-            }
-        }
-        return row[other.length()];
     }
 }

@@ -18,7 +18,7 @@ public final class Similar {
     }
 
     /** The number of letters to insert, remove or replace (Levenshtein distance), ignoring case. */
-    private static int distance(String one, String other) {
+    public static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {
             row[j] = j;
