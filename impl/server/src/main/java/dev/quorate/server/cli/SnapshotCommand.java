@@ -135,7 +135,8 @@ final class SnapshotCommand {
             @Option(
                             names = "--name",
                             required = true,
-                            description = "A name that no earlier cluster had. It keeps the old servers out.")
+                            description =
+                                    "A name that no earlier cluster had. It keeps operators from changing the wrong one.")
                     String name,
             @Option(
                             names = "--cluster",
@@ -176,7 +177,7 @@ final class SnapshotCommand {
             if (old.cluster().equals(name)) {
                 throw new UsageException(
                         "--name " + name
-                                + ": this is the name of the old cluster; choose another one, so that its servers cannot disturb the new one");
+                                + ": this is the name of the old cluster; choose another one, so that no command changes the wrong cluster");
             }
             if (bump == null) {
                 checkClock(source, "choose with --bump-revision a revision above all that clients have seen");

@@ -109,7 +109,7 @@ class EtcdctlTest {
             "snapshot restore", SNAPSHOT,
             "member update", "the server itself knows its address",
             "member add", "a server must run before it can join",
-            "member promote", "there are no learners",
+            "member promote", "no learner was added",
             "role ", USERS,
             "user ", USERS,
             "auth enable", USERS);
