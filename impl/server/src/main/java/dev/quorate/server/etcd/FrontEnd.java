@@ -423,9 +423,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
      *     would keep old values in memory. It must leave long work to {@link #answer}, or to its connection's turn
      */
     void submit(Request request, Call call, Consumer<Answer> answered) {
-        RequestChecks.checkWrite(
-                request, isFull(), hasState() ? state().leases().byId().size() : 0);
+        RequestChecks.checkWrite(request);
         whenServing(call, RequestCost.inMemory(request), () -> {
+            RequestChecks.checkSpace(request, isFull(), state().leases().byId().size());
             RequestChecks.checkDeletions(request, state());
             RequestCost cost = RequestCost.inLog(request, state().store(), longValues, pending);
             if (RequestChecks.needsSpace(request)

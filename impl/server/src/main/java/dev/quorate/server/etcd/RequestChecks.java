@@ -70,15 +70,21 @@ final class RequestChecks {
                 .isPresent();
     }
 
-    /**
-     * @param isFull whether the state has reached its quota
-     * @param leases how many it has
-     */
-    static void checkWrite(Request request, boolean isFull, int leases) {
+    static void checkWrite(Request request) {
         checkValid(request);
         if (!EtcdMachine.COMMANDS.fits(new Submission(Long.MAX_VALUE, Long.MAX_VALUE, request))) {
             throw tooLarge();
-        } else if (isFull && needsSpace(request)) {
+        }
+    }
+
+    /**
+     * Only for a server that is up to date. After a start, it has the state of its snapshot, which may be far smaller.
+     *
+     * @param isFull whether the state has reached its quota
+     * @param leases how many it has
+     */
+    static void checkSpace(Request request, boolean isFull, int leases) {
+        if (isFull && needsSpace(request)) {
             throw Errors.noSpace();
         } else if (request instanceof Request.Grant && leases >= MAX_LEASES) {
             throw Errors.of(Code.RESOURCE_EXHAUSTED, "too many leases");

@@ -45,6 +45,7 @@ class GreedyClientTest {
     private final FrontEnd frontEnd =
             new FrontEnd(new AtOnce(), new OneServer(), FrontEndHost.of(thread.eventLoop()), helper::add);
     private State state = StateMachine.initial();
+    private boolean isFull;
     private long room = Long.MAX_VALUE;
 
     /** A cluster that applies each request at once. */
@@ -72,7 +73,7 @@ class GreedyClientTest {
 
         @Override
         public boolean isFull() {
-            return false;
+            return isFull;
         }
 
         @Override
@@ -155,16 +156,6 @@ class GreedyClientTest {
         assertEquals(1, failures.size());
     }
 
-    /** It may hold a whole state, and a connection may have thousands of reads before it. */
-    @Test
-    void theAnswerToAWriteDoesNotWaitForItsConnection() {
-        List<Answer> answers = new ArrayList<>();
-        frontEnd.serving(state);
-        frontEnd.submit(Request.Put.of("a", ""), new NotingCall("busy", 1, any -> {}), answers::add);
-        thread.runPendingTasks();
-        assertEquals(1, answers.size());
-    }
-
     @Test
     void openWritesMustFitIntoTheOtherServers() {
         room = 15_000;
@@ -176,6 +167,28 @@ class GreedyClientTest {
         assertThrows(StatusException.class, () -> frontEnd.submit(put, call, any -> {}));
         thread.runPendingTasks();
         frontEnd.submit(put, call, any -> {});
+    }
+
+    @Test
+    void aWriteThatHasWaitedForTheStateKeepsToTheQuota() {
+        List<StatusException> failures = new ArrayList<>();
+        frontEnd.submit(Request.Put.of("a", ""), new SmallCall(1000, failures), any -> {});
+        isFull = true;
+        frontEnd.serving(state);
+        thread.runPendingTasks();
+        assertEquals(
+                List.of(Errors.noSpace().getMessage()),
+                failures.stream().map(Exception::getMessage).toList());
+    }
+
+    /** It may hold a whole state, and a connection may have thousands of reads before it. */
+    @Test
+    void theAnswerToAWriteDoesNotWaitForItsConnection() {
+        List<Answer> answers = new ArrayList<>();
+        frontEnd.serving(state);
+        frontEnd.submit(Request.Put.of("a", ""), new NotingCall("busy", 1, any -> {}), answers::add);
+        thread.runPendingTasks();
+        assertEquals(1, answers.size());
     }
 
     @Test
@@ -241,9 +254,9 @@ class GreedyClientTest {
     @Test
     void withTooManyLeasesOnlyGrantsFail() {
         Request grant = new Request.Grant(1, 60);
-        RequestChecks.checkWrite(grant, false, 99_999);
-        RequestChecks.checkWrite(Request.Put.of("a", ""), false, 100_000);
-        assertThrows(StatusException.class, () -> RequestChecks.checkWrite(grant, false, 100_000));
+        RequestChecks.checkSpace(grant, false, 99_999);
+        RequestChecks.checkSpace(Request.Put.of("a", ""), false, 100_000);
+        assertThrows(StatusException.class, () -> RequestChecks.checkSpace(grant, false, 100_000));
     }
 
     @Test
