@@ -117,7 +117,10 @@ final class SpecMutation {
                 Optional<StepChecker> code = code(model);
                 checkUnchanged(model, code);
                 StepEngine.Answer answer = search(at(root, model), code);
-                if (answer.result().isEmpty() || answer.result().get().verdict() == Verdict.VIOLATED) {
+                if (answer.result().isEmpty() && !answer.hasFailed()) {
+                    // A limit of the engine says nothing about the mutant.
+                    continue;
+                } else if (answer.hasFailed() || answer.result().get().verdict() == Verdict.VIOLATED) {
                     noticed.get(model).incrementAndGet();
                     return Optional.empty();
                 }
