@@ -110,19 +110,17 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
     }
 
     @Override
-    public String find(Consumer<String> progress) {
+    public Finding find(Consumer<String> progress) {
         Proofs proofs = proofs();
         if (Prover.solver().isEmpty()) {
-            return NO_SOLVER;
+            return new Finding(NO_SOLVER, true);
         }
-        return proofs.models().stream()
-                .map(model -> proofs.prover().apply(model, progress).fact("found"))
-                .collect(Collectors.joining("; "));
-    }
-
-    @Override
-    public boolean canRun() {
-        return Prover.solver().isPresent();
+        List<Result> results = proofs.models().stream()
+                .map(model -> proofs.prover().apply(model, progress))
+                .toList();
+        return new Finding(
+                results.stream().map(result -> result.fact("found")).collect(Collectors.joining("; ")),
+                results.stream().map(Result::status).reduce(Status.OK, Status::and) == Status.UNDECIDED);
     }
 
     private record Proofs(List<Model> models, BiFunction<Model, Consumer<String>, Result> prover) {

@@ -56,8 +56,6 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
     @Spec
     private CommandSpec command;
 
-    private String extent = "";
-
     /** Picocli refuses a mixin without any annotation. */
     @Command
     private static final class OneMachine implements Distributor {}
@@ -95,23 +93,19 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
     }
 
     @Override
-    public String find(Consumer<String> progress) {
+    public Finding find(Consumer<String> progress) {
         Catalog catalog = inputs.catalog();
         List<Model> models = inputs.models(catalog);
         if (models.size() != 1) {
             throw new BadInputException("a claim must check exactly one model, found " + models.size());
         }
         ModelOutcome outcome = new CodeChecks(inputs.checks(catalog), inputs.traces()).check(models.get(0), progress);
-        if (outcome.result().verdict() == Verdict.VERIFIED) {
-            extent = String.format(Locale.ROOT, "%,d states", outcome.result().distinct());
-        }
-        return outcome.status() == Status.OK
+        String words = outcome.status() == Status.OK
                 ? models.get(0).expectation().toString()
                 : String.join("\n", outcome.problems());
-    }
-
-    @Override
-    public String extent() {
-        return extent;
+        String extent = outcome.result().verdict() == Verdict.VERIFIED
+                ? String.format(Locale.ROOT, "%,d states", outcome.result().distinct())
+                : "";
+        return new Finding(words, extent, outcome.status() == Status.UNDECIDED);
     }
 }

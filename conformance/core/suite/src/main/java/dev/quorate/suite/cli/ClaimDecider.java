@@ -5,17 +5,18 @@ import java.util.function.Consumer;
 /** A command that can decide whether a claim from a textbook or paper is true. */
 public interface ClaimDecider {
     /**
-     * Runs the command without printing anything. Returns the result in a few words, which are the same in every run.
+     * What a command has found.
+     *
+     * @param words the result in a few words, which are the same in every run
+     * @param extent how much was checked, such as "143 states"; empty if the words say it
+     * @param isUndecided whether the command could not run here, or has reached a limit. The words then say why
      */
-    String find(Consumer<String> progress);
-
-    /** How much was checked before this result, such as "143 states". Empty if the result says it. */
-    default String extent() {
-        return "";
+    record Finding(String words, String extent, boolean isUndecided) {
+        public Finding(String words, boolean isUndecided) {
+            this(words, "", isUndecided);
+        }
     }
 
-    /** Whether the command can run here. If not, the claim is undecided, and {@link #find} says why. */
-    default boolean canRun() {
-        return true;
-    }
+    /** Runs the command without printing anything. */
+    Finding find(Consumer<String> progress);
 }

@@ -6,8 +6,10 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.suite.claim.Claim;
 import dev.quorate.suite.claim.ClaimVerdict;
 import dev.quorate.suite.claim.Claims;
+import dev.quorate.suite.cli.ClaimDecider.Finding;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,16 +101,19 @@ final class ClaimsCommand implements Callable<Integer> {
         long start = System.nanoTime();
         console.progress(claim.id());
         List<String> problems = new ArrayList<>();
-        ClaimDecider decider = decider(claim);
-        String found = decider.find(line -> console.progress(claim.id() + ": " + line));
-        if (!found.equals(claim.finds())) {
-            problems.add("expected: %s; found: %s".formatted(claim.finds(), found));
+        Finding found = decider(claim).find(line -> console.progress(claim.id() + ": " + line));
+        Status status = Status.OK;
+        if (!found.words().equals(claim.finds())) {
+            problems.add("expected: %s; found: %s".formatted(claim.finds(), found.words()));
+            status = found.isUndecided() ? Status.UNDECIDED : Status.FAILED;
         }
-        claim.trace()
+        Optional<Path> unfollowed = claim.trace()
                 .map(home.traces()::named)
-                .filter(trace -> !ResultOf.replay(trace).passed())
-                .ifPresent(trace ->
-                        problems.add("the Java code does not follow the trace; see `quorate conform " + trace + "`"));
+                .filter(trace -> !ResultOf.replay(trace).passed());
+        if (unfollowed.isPresent()) {
+            problems.add("the Java code does not follow the trace; see `quorate conform " + unfollowed.get() + "`");
+            status = Status.FAILED;
+        }
         Map<String, Object> facts = Map.of(
                 "description",
                 claim.sentence(),
@@ -123,12 +128,11 @@ final class ClaimsCommand implements Callable<Integer> {
                 "expected",
                 claim.finds(),
                 "found",
-                found,
+                found.words(),
                 "extent",
-                decider.extent(),
+                found.extent(),
                 "trace",
                 claim.trace());
-        Status status = problems.isEmpty() ? Status.OK : decider.canRun() ? Status.FAILED : Status.UNDECIDED;
         return new Result(
                 Result.Kind.CLAIM,
                 "",
@@ -168,13 +172,8 @@ final class ClaimsCommand implements Callable<Integer> {
 
     private record AbsentCommand(String name) implements ClaimDecider {
         @Override
-        public String find(Consumer<String> progress) {
-            return "not run, because the module of `quorate " + name + "` is not on the class path";
-        }
-
-        @Override
-        public boolean canRun() {
-            return false;
+        public Finding find(Consumer<String> progress) {
+            return new Finding("not run, because the module of `quorate " + name + "` is not on the class path", true);
         }
     }
 }

@@ -251,14 +251,15 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     }
 
     @Override
-    public String find(Consumer<String> progress) {
+    public Finding find(Consumer<String> progress) {
         if (paths.size() != 1) {
             throw new BadInputException("expected one history, found " + paths.size());
         }
         Path file = Files.exists(paths.get(0)) ? paths.get(0) : Inputs.home().resolve(paths.get(0));
         HistoryReport report = checker().check(HistoryReader.read(file, Optional.ofNullable(format)));
-        return (report.verdict() == Verdict.YES ? "" : report.verdict() == Verdict.NO ? "not " : "not known to be ")
-                + consistency.adjective();
+        String prefix =
+                report.verdict() == Verdict.YES ? "" : report.verdict() == Verdict.NO ? "not " : "not known to be ";
+        return new Finding(prefix + consistency.adjective(), report.verdict() == Verdict.UNKNOWN);
     }
 
     private SearchLimits limits() {

@@ -183,8 +183,8 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
     }
 
     @Override
-    public String find(Consumer<String> progress) {
-        return words(counted());
+    public Finding find(Consumer<String> progress) {
+        return new Finding(words(counted()), false);
     }
 
     private Delays counted() {

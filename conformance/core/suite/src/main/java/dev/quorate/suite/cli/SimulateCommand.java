@@ -2,6 +2,7 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Result;
+import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.check.Simulated;
 import dev.quorate.harness.simulation.Profile;
@@ -179,9 +180,10 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
     }
 
     @Override
-    public String find(Consumer<String> progress) {
+    public Finding find(Consumer<String> progress) {
         UnusedOptions.refuse(command, "in a claim", "--walk");
-        return simulated(options(), progress).finding();
+        Simulated simulated = simulated(options(), progress);
+        return new Finding(simulated.finding(), simulated.status() == Status.UNDECIDED);
     }
 
     private Simulated simulated(Options options, Consumer<String> progress) {

@@ -89,7 +89,7 @@ final class SpreadCommand implements Callable<Integer>, ClaimDecider {
     }
 
     @Override
-    public String find(Consumer<String> progress) {
+    public Finding find(Consumer<String> progress) {
         check();
         double farthest = 0;
         for (int size : nodes) {
@@ -99,7 +99,8 @@ final class SpreadCommand implements Callable<Integer>, ClaimDecider {
                 farthest = Math.max(farthest, Math.abs(mean - Spread.theory(exchange, size)));
             }
         }
-        return String.format(Locale.ROOT, "means within %.1f rounds of theory", Math.ceil(2 * farthest) / 2);
+        return new Finding(
+                String.format(Locale.ROOT, "means within %.1f rounds of theory", Math.ceil(2 * farthest) / 2), false);
     }
 
     private void check() {

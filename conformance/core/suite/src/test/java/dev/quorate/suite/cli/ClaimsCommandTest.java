@@ -69,6 +69,16 @@ class ClaimsCommandTest {
     }
 
     @Test
+    void aCommandThatReachesALimitLeavesItsClaimUndecided() throws IOException {
+        String history = folder.resolve("history.jsonl").toString();
+        assertEnds(0, run("simulate", "raft", "--seed", "1", "--steps", "2000", "--history", history));
+        assertEnds(
+                3,
+                claims(claim("history --configurations 1 " + history, "linearizable", "")),
+                "found: not known to be linearizable");
+    }
+
+    @Test
     void aTraceThatTheCodeDoesNotFollowFails() throws IOException {
         Path trace = Files.createDirectory(folder.resolve("traces")).resolve("wrong.itf.json");
         String text = Files.readString(Path.of(TRACES, "raft", "first-commit.itf.json"));
