@@ -29,10 +29,15 @@ class PacketDecoderTest {
         for (int length : lengths) {
             ByteBuf packet = channel.readInbound();
             assertEquals(packet(length), packet);
-            assertTrue(length < 200_000 || (packet.unwrap() == null && packet.capacity() == length));
+            assertTrue(length < 200_000 || memory(packet) == length);
             packet.release();
         }
         assertFalse(channel.finish());
+    }
+
+    /** Netty's leak detector wraps some buffers, at random. */
+    private static int memory(ByteBuf buffer) {
+        return buffer.unwrap() == null ? buffer.capacity() : memory(buffer.unwrap());
     }
 
     private static ByteBuf packet(int length) {
