@@ -14,6 +14,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The file system of this machine.
+ * The file system of this machine. Only their owner may use the files and folders that it creates, because they have
+ * all data and the passwords of sessions.
  *
  * <p>Threads that use it must not be interrupted, because Java closes a file when that happens.
  */
@@ -67,7 +70,15 @@ public final class FileDisk implements Disk {
     }
 
     private FileChannel channel(Path file) throws IOException {
-        return writes ? FileChannel.open(file, CREATE, READ, WRITE) : FileChannel.open(file, READ);
+        return writes
+                ? FileChannel.open(file, Set.of(CREATE, READ, WRITE), permissions(file, "rw-------"))
+                : FileChannel.open(file, READ);
+    }
+
+    private static FileAttribute<?>[] permissions(Path path, String mode) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}
+                : new FileAttribute<?>[0];
     }
 
     @Override
@@ -78,7 +89,7 @@ public final class FileDisk implements Disk {
         }
         // Older JDKs refuse a link to a folder (JDK-8294193).
         if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder);
+            Files.createDirectories(folder, permissions(folder, "rwx------"));
         }
         for (Path each : made) {
             forceFolder(requireNonNull(each.getParent()));

@@ -15,6 +15,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,19 @@ class FileDiskTest {
 
         Await.until("no space", () -> disk.freeBytes(folder.resolve("missing")) == 0);
         Await.until("some space", () -> disk.freeBytes(folder) > 0);
+    }
+
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @Test
+    void otherUsersCannotReadTheData() throws IOException {
+        Path data = folder.resolve("data");
+        disk.createFolders(data);
+        disk.open(data.resolve("log")).close();
+        disk.lock(data.resolve("lock")).orElseThrow().close();
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(data)));
+        for (String file : disk.list(data)) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve(file))));
+        }
     }
 
     /** Only a power failure would show a missing fsync. So we ask the JVM which ones it has called. */
