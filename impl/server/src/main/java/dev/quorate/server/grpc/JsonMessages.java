@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonStreamParser;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
@@ -13,6 +14,7 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status.Code;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -121,8 +123,11 @@ record JsonMessages(MethodDescriptor method) {
 
     String response(MessageLite message) {
         try {
-            return PRINTER.print(DynamicMessage.parseFrom(method.getOutputType(), message.toByteString()));
-        } catch (InvalidProtocolBufferException e) {
+            CodedInputStream bytes = message.toByteString().newCodedInput();
+            // An answer is a little deeper than its request.
+            bytes.setRecursionLimit(MAX_DEPTH);
+            return PRINTER.print(DynamicMessage.parseFrom(method.getOutputType(), bytes));
+        } catch (IOException e) {
             throw new IllegalStateException(e);
         }
     }

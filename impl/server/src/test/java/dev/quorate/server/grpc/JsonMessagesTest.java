@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.server.etcd.Schema;
 import io.etcd.jetcd.api.AlarmRequest;
+import io.etcd.jetcd.api.ResponseOp;
+import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
@@ -54,6 +56,19 @@ class JsonMessagesTest {
                 1_000,
                 stream.requests("{}".repeat(1_000), WatchRequest.parser()).size());
         assertThrows(StatusException.class, () -> stream.requests("{}".repeat(1_001), WatchRequest.parser()));
+    }
+
+    @Test
+    void anAnswerMayBeDeeperThanTheDeepestRequest() {
+        TxnResponse deep = TxnResponse.getDefaultInstance();
+        for (int level = 0; level < 60; level++) {
+            deep = TxnResponse.newBuilder()
+                    .addResponses(ResponseOp.newBuilder().setResponseTxn(deep))
+                    .build();
+        }
+        assertEquals(
+                "{\"responses\":[{\"response_txn\":".repeat(60) + "{}" + "}]}".repeat(60),
+                new JsonMessages(Schema.method("etcdserverpb.KV/Txn")).response(deep));
     }
 
     @Test
