@@ -72,7 +72,7 @@ public final class Storage implements AutoCloseable {
      * @throws DiskException if the data folder belongs to another node, cluster, protocol or release; if it is in use,
      *     incomplete or corrupt, or contains other files; or if the disk fails. Unless the disk failed, nothing was
      *     changed
-     * @throws DiskFullException if there is no space to create it
+     * @throws DiskFullException if there is no space to create it, or to continue its log
      */
     public static Storage open(Disk disk, Path folder, FolderIdentity identity, Options options) {
         try {
@@ -82,7 +82,7 @@ public final class Storage implements AutoCloseable {
                             + " is in use by another server; stop that server, or use another folder"));
             return openLocked(new Folder(disk, folder), identity, options, lock);
         } catch (NoSpaceException e) {
-            throw new DiskFullException("cannot create data folder " + folder + "; free some space", e);
+            throw new DiskFullException("cannot write to data folder " + folder + "; free some space", e);
         } catch (IOException e) {
             throw new DiskException(
                     "data folder " + folder + " cannot be opened (" + e
