@@ -23,8 +23,11 @@ import org.slf4j.LoggerFactory;
 public final class Port implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Port.class);
 
-    /** For each of a server's three ports. Suppose that clients took all file descriptors. Then it could write no log. */
-    public static final int MAX_CLIENTS = (int) Math.min(10_000, fileDescriptors() / 4);
+    /**
+     * For each of a server's three ports; half as many connections again may be in a handshake. Suppose that clients took
+     * all file descriptors. Then the server could write no log.
+     */
+    public static final int MAX_CLIENTS = (int) Math.min(10_000, fileDescriptors() / 5);
 
     private final EventLoopGroup group;
     private final ChannelGroup connections;
