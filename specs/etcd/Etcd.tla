@@ -22,7 +22,8 @@
 (*    (etcd #15247).                                                       *)
 (*                                                                         *)
 (* Left out: values (the revision stands for them), most conditions of     *)
-(* transactions, and sorting.  The tests of the Java code cover them.      *)
+(* transactions, sorting, and the refusal of a request that costs more     *)
+(* than its server has expected.  The tests of the Java code cover them.   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 

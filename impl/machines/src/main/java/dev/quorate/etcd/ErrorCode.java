@@ -13,7 +13,9 @@ public enum ErrorCode {
     LEASE_EXISTS("lease already exists"),
     LEASE_TTL_TOO_LARGE("too large lease TTL"),
     /** The server must open a new connection. The request had no effect, and its client may repeat it. */
-    CONNECTION_CLOSED("connection closed");
+    CONNECTION_CLOSED("connection closed"),
+    /** The request costs more than its server has expected. It had no effect, and may be repeated. */
+    TOO_EXPENSIVE("too many requests");
 
     private final String text;
 

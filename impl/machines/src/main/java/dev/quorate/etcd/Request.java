@@ -66,6 +66,13 @@ public sealed interface Request {
         }
     }
 
+    /**
+     * An operation that fails with {@link ErrorCode#TOO_EXPENSIVE} if it costs more than its server has expected. Suppose
+     * that n2 accepts a condition on an empty range, while the clients of n1 fill that range. Without a limit, all replicas
+     * would compare a million keys that nobody has counted.
+     */
+    record Bounded(Operation operation, Cost limit) implements Request {}
+
     /** Forgets what nobody needs in order to read this revision and later ones. */
     record Compact(long revision) implements Request {}
 

@@ -6,6 +6,7 @@ import dev.quorate.etcd.Answer.Granted;
 import dev.quorate.etcd.Answer.Ignored;
 import dev.quorate.etcd.Answer.Opened;
 import dev.quorate.etcd.Answer.Unread;
+import dev.quorate.etcd.Request.Bounded;
 import dev.quorate.etcd.Request.Compact;
 import dev.quorate.etcd.Request.Expire;
 import dev.quorate.etcd.Request.Grant;
@@ -86,6 +87,10 @@ public final class StateMachine {
     static Applied execute(State s, Request request) {
         if (request instanceof Operation operation) {
             return Transaction.withoutReads(s).execute(operation);
+        } else if (request instanceof Bounded bounded) {
+            return Cost.of(bounded.operation(), s.store()).exceeds(bounded.limit())
+                    ? failed(s, ErrorCode.TOO_EXPENSIVE)
+                    : execute(s, bounded.operation());
         } else if (request instanceof Compact compact) {
             return compact(s, compact.revision());
         } else if (request instanceof Grant grant) {
@@ -106,10 +111,11 @@ public final class StateMachine {
     public static Applied apply(State s, Submission submission) {
         Applied applied = applyWithoutReads(s, submission);
         if (applied.answer() instanceof Unread unread) {
+            Operation operation = submission.request() instanceof Bounded bounded
+                    ? bounded.operation()
+                    : (Operation) submission.request();
             Transaction again = new Transaction(unread.before(), Reads::range);
-            return new Applied(
-                    applied.state(),
-                    again.execute((Operation) submission.request()).answer());
+            return new Applied(applied.state(), again.execute(operation).answer());
         }
         return applied;
     }

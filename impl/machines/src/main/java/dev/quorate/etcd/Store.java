@@ -172,7 +172,7 @@ public record Store(
     }
 
     /** By how many bytes a put can let a store grow. The old value moves into the history. */
-    public static long growth(String key, String value) {
+    static long growth(String key, String value) {
         return (long) EVENT_OVERHEAD + ABSENT + ATTACHED + KEY_OVERHEAD + key.length() + value.length();
     }
 

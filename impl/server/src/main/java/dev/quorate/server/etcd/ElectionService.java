@@ -89,7 +89,7 @@ final class ElectionService implements FrontEnd.Listener {
             call.holdForWatches(received.getName().size());
             String asked = Messages.text(received.getName());
             // Otherwise the first answer could be a leader that had resigned before this call.
-            frontEnd.read(call, new RequestCost(asked.length(), 0, 0), state -> {
+            frontEnd.read(call, new RequestCost(asked.length(), 0), state -> {
                 if (observers.contains(this)) {
                     name = Optional.of(asked);
                     look();
@@ -156,7 +156,7 @@ final class ElectionService implements FrontEnd.Listener {
         String name = Messages.text(request.getName());
         frontEnd.read(
                 call,
-                new RequestCost(name.length(), 0, 0),
+                new RequestCost(name.length(), 0),
                 state -> frontEnd.answer(
                         call,
                         state.store().keys(LockRecipe.queue(name)).size(),

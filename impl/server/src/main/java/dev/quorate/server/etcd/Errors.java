@@ -22,6 +22,7 @@ final class Errors {
             case LEASE_NOT_FOUND -> Code.NOT_FOUND;
             case LEASE_EXISTS -> Code.FAILED_PRECONDITION;
             case CONNECTION_CLOSED -> Code.UNAVAILABLE;
+            case TOO_EXPENSIVE -> Code.RESOURCE_EXHAUSTED;
         };
         return of(status, error.text());
     }

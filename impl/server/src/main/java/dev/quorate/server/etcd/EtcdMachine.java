@@ -7,6 +7,7 @@ import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
 import dev.quorate.etcd.Leases;
 import dev.quorate.etcd.Request;
+import dev.quorate.etcd.Request.Bounded;
 import dev.quorate.etcd.Request.Compact;
 import dev.quorate.etcd.Request.DeleteRange;
 import dev.quorate.etcd.Request.Expire;
@@ -55,7 +56,8 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
                     KeepLeases.class,
                     Expire.class,
                     Open.class,
-                    NoOp.class);
+                    NoOp.class,
+                    Bounded.class);
 
     public static final CommandFormat<Submission> COMMANDS = new CommandFormat<>(FORMATS.of(Submission.class));
 

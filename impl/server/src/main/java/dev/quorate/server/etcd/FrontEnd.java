@@ -2,8 +2,6 @@ package dev.quorate.server.etcd;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.ErrorCode;
@@ -56,6 +54,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** How long a request waits while there is no leader. */
     private static final long TIMEOUT_SECONDS = 5;
+
+    /** How often a write is submitted if it costs more than this server has expected. */
+    private static final int MAX_ATTEMPTS = 3;
 
     static final int LITTLE_WORK = 1000;
 
@@ -166,9 +167,6 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** How many bytes of old states the present one no longer shares. */
     private long outdatedBytes;
 
-    /** The lengths of the long values that the waiting requests write, by key. */
-    private final ListMultimap<String, Integer> longValues = ArrayListMultimap.create();
-
     private record Aside(Supplier<MessageLite> answer, long outdatedBefore) {}
 
     /** Reads that do not wait for the leader yet, because others may come at the same time. */
@@ -181,22 +179,18 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private final class Waiting {
         private final Call call;
         private final RequestCost cost;
-        private final List<Request.Put> longPuts;
 
-        Waiting(Call call, RequestCost cost, List<Request.Put> longPuts) {
-            this.longPuts = longPuts;
+        Waiting(Call call, RequestCost cost) {
             this.call = call;
             this.cost = cost;
             pending = pending.plus(cost);
             waiting.add(this);
-            longPuts.forEach(put -> longValues.put(put.key(), put.value().length()));
         }
 
         /** Continues the call, unless an interruption has failed it. */
         void end(Runnable answer) {
             if (waiting.remove(this)) {
                 pending = pending.minus(cost);
-                longPuts.forEach(put -> longValues.remove(put.key(), put.value().length()));
                 call.attempt(answer);
             }
         }
@@ -332,7 +326,6 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             connection = Optional.empty();
             List<Waiting> all = List.copyOf(waiting);
             waiting.clear();
-            longValues.clear();
             all.forEach(one -> pending = pending.minus(one.cost));
             reads.clear();
             all.forEach(one -> one.call.fail(Errors.unknownOutcome()));
@@ -424,19 +417,33 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
      */
     void submit(Request request, Call call, Consumer<Answer> answered) {
         RequestChecks.checkWrite(request);
+        submit(request, call, answered, 1);
+    }
+
+    private void submit(Request request, Call call, Consumer<Answer> answered, int attempt) {
         whenServing(call, RequestCost.inMemory(request), () -> {
             RequestChecks.checkSpace(request, isFull(), state().leases().byId().size());
             RequestChecks.checkDeletions(request, state());
-            RequestCost cost = RequestCost.inLog(request, state().store(), longValues, pending);
+            RequestCost cost = RequestCost.inLog(request, state().store());
             if (RequestChecks.needsSpace(request)
                     && !service.hasRoom(pending.plus(cost).bytes())) {
                 throw Errors.tooManyRequests();
             }
-            Waiting one = new Waiting(call, cost, RequestCost.longPuts(request));
+            Waiting one = new Waiting(call, cost);
             submitted++;
-            Submission submission = new Submission(connection.orElseThrow(), submitted, request);
+            Submission submission = new Submission(connection.orElseThrow(), submitted, cost.bound(request));
+            Consumer<Answer> applied = answer -> {
+                boolean isTooExpensive =
+                        answer instanceof Answer.Failed failed && failed.error() == ErrorCode.TOO_EXPENSIVE;
+                if (isTooExpensive && attempt < MAX_ATTEMPTS && !call.hasEnded()) {
+                    // This server has now seen the writes that it had missed.
+                    submit(request, call, answered, attempt + 1);
+                } else {
+                    answered.accept(checked(answer));
+                }
+            };
             replica.request(() -> service.submit(
-                    submission, answer -> replica.afterTurn(() -> one.end(() -> answered.accept(checked(answer))))));
+                    submission, answer -> replica.afterTurn(() -> one.end(() -> applied.accept(answer)))));
         });
     }
 
@@ -463,7 +470,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private void whenCaughtUp(Call call, RequestCost cost, Runnable then) {
         whenServing(call, cost, () -> {
-            Waiting one = new Waiting(call, cost, List.of());
+            Waiting one = new Waiting(call, cost);
             reads.add(() -> one.end(then));
             if (reads.size() == 1) {
                 thread.execute(this::sync);

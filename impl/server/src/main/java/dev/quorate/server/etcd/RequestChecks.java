@@ -72,7 +72,8 @@ final class RequestChecks {
 
     static void checkWrite(Request request) {
         checkValid(request);
-        if (!EtcdMachine.COMMANDS.fits(new Submission(Long.MAX_VALUE, Long.MAX_VALUE, request))) {
+        Request longest = new RequestCost(Long.MAX_VALUE, Long.MAX_VALUE).bound(request);
+        if (!EtcdMachine.COMMANDS.fits(new Submission(Long.MAX_VALUE, Long.MAX_VALUE, longest))) {
             throw tooLarge();
         }
     }

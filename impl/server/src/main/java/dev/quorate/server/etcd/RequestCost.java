@@ -1,12 +1,11 @@
 package dev.quorate.server.etcd;
 
-import com.google.common.collect.Multimap;
 import dev.quorate.etcd.Compare;
+import dev.quorate.etcd.Cost;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Store;
 import io.grpc.Status.Code;
-import java.util.List;
 
 /**
  * Bounds what a request costs each replica, now and at every restart. Its length does not: etcd allows 128 operations in a
@@ -14,10 +13,9 @@ import java.util.List;
  *
  * @param bytes the memory that it takes while it waits, or adds to the state
  * @param comparisons how many keys its conditions look at
- * @param puts how many keys it may add
  */
-record RequestCost(long bytes, long comparisons, long puts) {
-    static final RequestCost NONE = new RequestCost(0, 0, 0);
+record RequestCost(long bytes, long comparisons) {
+    static final RequestCost NONE = new RequestCost(0, 0);
 
     /** The memory of an operation or a condition, besides its characters. */
     static final int PART_BYTES = 256;
@@ -25,7 +23,6 @@ record RequestCost(long bytes, long comparisons, long puts) {
     /** The quota sees a write only when it is applied. The open writes of one server may add this many bytes meanwhile. */
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
-    /** This limit also holds if the ranges fill up while the request is on its way. */
     private static final int MAX_RANGE_CONDITIONS = 128;
 
     /** The conditions of a request may look at this many keys. */
@@ -34,53 +31,34 @@ record RequestCost(long bytes, long comparisons, long puts) {
     /** While the open requests of a server have this many, further ones with conditions on ranges are refused. */
     private static final long OPEN_COMPARISONS = 2 * MAX_COMPARISONS;
 
-    /** A range counts as if it had this many keys more, because other servers' clients may add some first. */
+    /** A range counts as if it had this many keys more, so that it rarely exceeds its limit if others write to it. */
     private static final long UNSEEN_KEYS = 2_000;
 
-    /** For the same reason, a value that is kept counts as at least this much longer. */
+    /** For the same reason, the values that a request keeps count as this much longer. */
     private static final int UNSEEN_BYTES = 32 << 10;
-
-    /** Comparing this many bytes takes about as long as the step to the next key. */
-    private static final int BYTES_PER_COMPARISON = 256;
 
     /** The cost of a request that is not in the log. */
     static RequestCost inMemory(Request request) {
-        return new RequestCost(memory(request), 0, 0);
+        return new RequestCost(memory(request), 0);
     }
 
-    /** The puts of a request whose values would be expensive to keep. */
-    static List<Request.Put> longPuts(Request request) {
-        if (request instanceof Request.Txn txn) {
-            return txn.allOperations()
-                    .filter(Request.Put.class::isInstance)
-                    .flatMap(put -> longPuts(put).stream())
-                    .toList();
+    /** The cost of a write. Fails the call if its conditions would take too long. */
+    static RequestCost inLog(Request request, Store store) {
+        if (!(request instanceof Request.Operation operation)) {
+            return inMemory(request);
         }
-        return request instanceof Request.Put put && put.value().length() > 4 * PART_BYTES ? List.of(put) : List.of();
-    }
-
-    /**
-     * The cost of a write. Fails the call if its conditions would take too long.
-     *
-     * @param coming the lengths of values that keys may have by then
-     * @param open the cost of the requests that will be applied first
-     */
-    static RequestCost inLog(Request request, Store store, Multimap<String, Integer> coming, RequestCost open) {
-        long bytes = Math.max(memory(request), growth(request, store, coming));
-        if (!(request instanceof Request.Txn txn)) {
-            return new RequestCost(bytes, 0, request instanceof Request.Put ? 1 : 0);
-        }
-        long comparisons = checkConditions(txn, store);
-        List<Compare> ranges = rangeConditions(txn);
-        long ofOpenPuts =
-                open.puts * ranges.stream().mapToLong(RequestCost::perKey).sum();
-        if (ofOpenPuts > MAX_COMPARISONS) {
-            throw Errors.tooManyRequests();
-        }
+        Cost cost = checkConditions(operation, store);
+        long unseen = Cost.dependsOnStore(operation) ? UNSEEN_BYTES : 0;
         return new RequestCost(
-                bytes,
-                comparisons + ofOpenPuts + ranges.size() * UNSEEN_KEYS,
-                txn.allOperations().filter(Request.Put.class::isInstance).count());
+                Math.max(memory(request), cost.growth() + unseen),
+                cost.comparisons() + Cost.rangeConditions(operation).size() * UNSEEN_KEYS);
+    }
+
+    /** The request as it goes into the log. This server may be far behind, so the replicas must hold it to this cost. */
+    Request bound(Request request) {
+        return request instanceof Request.Operation operation && Cost.dependsOnStore(operation)
+                ? new Request.Bounded(operation, new Cost(comparisons, bytes))
+                : request;
     }
 
     /** Adds a request to the open ones. Fails the call if there is no room for it. */
@@ -90,11 +68,11 @@ record RequestCost(long bytes, long comparisons, long puts) {
         } else if (bytes + more.bytes > MAX_BYTES || (more.comparisons > 0 && comparisons >= OPEN_COMPARISONS)) {
             throw Errors.tooManyRequests();
         }
-        return new RequestCost(bytes + more.bytes, comparisons + more.comparisons, puts + more.puts);
+        return new RequestCost(bytes + more.bytes, comparisons + more.comparisons);
     }
 
     RequestCost minus(RequestCost ended) {
-        return new RequestCost(bytes - ended.bytes, comparisons - ended.comparisons, puts - ended.puts);
+        return new RequestCost(bytes - ended.bytes, comparisons - ended.comparisons);
     }
 
     private static long memory(Request request) {
@@ -112,7 +90,7 @@ record RequestCost(long bytes, long comparisons, long puts) {
                             .mapToLong(one -> memory(one.keys()) + valueLength(one))
                             .sum();
         }
-        return 0;
+        return request instanceof Request.Grant ? PART_BYTES : 0;
     }
 
     private static long memory(KeyRange keys) {
@@ -123,44 +101,15 @@ record RequestCost(long bytes, long comparisons, long puts) {
         return condition instanceof Compare.Value value ? value.value().length() : 0;
     }
 
-    private static List<Compare> rangeConditions(Request.Txn txn) {
-        return txn.allConditions().filter(one -> !one.keys().isSingleKey()).toList();
-    }
-
-    private static long perKey(Compare condition) {
-        return 1 + valueLength(condition) / BYTES_PER_COMPARISON;
-    }
-
-    /** Fails the call if the conditions of a transaction would take too long. Returns their comparisons. */
-    static long checkConditions(Request.Txn txn, Store store) {
-        List<Compare> ranges = rangeConditions(txn);
-        if (ranges.size() > MAX_RANGE_CONDITIONS) {
+    /** Fails the call if the conditions of an operation would take too long. Returns its cost. */
+    static Cost checkConditions(Request.Operation operation, Store store) {
+        if (Cost.rangeConditions(operation).size() > MAX_RANGE_CONDITIONS) {
             throw Errors.tooManyOperations();
         }
-        long comparisons = 0;
-        for (Compare condition : ranges) {
-            comparisons += store.keys(condition.keys()).size() * perKey(condition);
-        }
-        if (comparisons > MAX_COMPARISONS) {
+        Cost cost = Cost.of(operation, store);
+        if (cost.comparisons() > MAX_COMPARISONS) {
             throw Errors.of(Code.INVALID_ARGUMENT, "the conditions of the txn request cover too many keys");
         }
-        return comparisons;
-    }
-
-    /** By how many bytes a request can let this store grow. A value that is kept counts again, as it does in a snapshot. */
-    private static long growth(Request request, Store store, Multimap<String, Integer> coming) {
-        if (request instanceof Request.Put put) {
-            return put.keepsValue()
-                    ? Store.growth(put.key(), store.get(put.key()).value())
-                            + coming.get(put.key()).stream().reduce(UNSEEN_BYTES, Math::max)
-                    : Store.growth(put.key(), put.value());
-        } else if (request instanceof Request.Txn txn) {
-            return Math.max(growth(txn.success(), store, coming), growth(txn.failure(), store, coming));
-        }
-        return 0;
-    }
-
-    private static long growth(List<Request.Operation> operations, Store store, Multimap<String, Integer> coming) {
-        return operations.stream().mapToLong(one -> growth(one, store, coming)).sum();
+        return cost;
     }
 }

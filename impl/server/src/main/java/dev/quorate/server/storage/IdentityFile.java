@@ -23,9 +23,10 @@ record IdentityFile(FolderIdentity identity, long secret, long format) {
      * members that are named after their data folders. Format 6 records for how long sessions have been silent. Format 7
      * has the history that a follower of Zab is receiving. In format 8, a large command of Multi-Paxos shows that
      * earlier slots are chosen. In format 9, snapshots and checkpoints end with a hash of their checksums. In format
-     * 10, the members have the terms in which leaders have decided on them.
+     * 10, the members have the terms in which leaders have decided on them. In format 11, a request of etcd's clients
+     * may have a limit for its cost.
      */
-    static final int FORMAT = 10;
+    static final int FORMAT = 11;
 
     private static final int OLDEST_FORMAT = 3;
 

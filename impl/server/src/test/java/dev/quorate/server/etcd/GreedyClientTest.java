@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.ImmutableMultimap;
 import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
@@ -343,19 +342,61 @@ class GreedyClientTest {
     }
 
     @Test
-    void conditionsCountTheKeysThatAreStillOnTheirWay() {
+    void onlyAFewRequestsWithManyConditionsMayBeOpen() {
+        open(Collections.nCopies(5, conditions(128)));
+        assertThrows(StatusException.class, () -> open(Collections.nCopies(100, conditions(128))));
+    }
+
+    @Test
+    void aServerThatIsBehindSubmitsNoConditionsOnTooManyKeys() {
+        assertEquals(
+                "etcdserver: the conditions of the txn request cover too many keys",
+                submitAfter(keys(10_000), conditions(128)));
+    }
+
+    @Test
+    void aServerThatIsBehindKeepsNoValueWithoutRoomForIt() {
+        apply(Request.Put.of("a", ""));
+        room = 100_000;
+        Request keeping = new Request.Put("a", "", 0, false, true, false);
+        assertEquals("etcdserver: too many requests", submitAfter(Request.Put.of("a", "x".repeat(200_000)), keeping));
+    }
+
+    @Test
+    void aRequestThatWasMoreExpensiveThanExpectedButIsAllowedSucceeds() {
+        assertEquals("applied", submitAfter(keys(10_000), conditions(1)));
+    }
+
+    /** Submits a request, which reaches the log after one that this server has not seen yet. Returns its outcome. */
+    private String submitAfter(Request unseen, Request request) {
+        frontEnd.serving(state);
+        thread.runPendingTasks();
+        state = StateMachine.apply(state, new Submission(0, 0, unseen)).state();
+        long revision = state.revision();
+        List<StatusException> failures = new ArrayList<>();
+        frontEnd.submit(request, new SmallCall(1000, failures), any -> {});
+        frontEnd.applied(new Submission(0, 0, unseen), null, state);
+        thread.runPendingTasks();
+        assertEquals(failures.isEmpty() ? revision + 1 : revision, state.revision());
+        return failures.isEmpty() ? "applied" : failures.get(0).getMessage();
+    }
+
+    private static Request keys(int count) {
+        return txn(LongStream.range(0, count)
+                .<Request.Operation>mapToObj(i -> Request.Put.of("a" + i, ""))
+                .toList());
+    }
+
+    private static Request conditions(int count) {
         Compare onRange = new Compare.Value(new KeyRange("a", "b"), Compare.Result.EQUAL, "");
-        Request conditions = new Request.Txn(Collections.nCopies(128, onRange), List.of(), List.of());
-        Request puts = new Request.Txn(List.of(), Collections.nCopies(10_000, Request.Put.of("a", "")), List.of());
-        open(List.of(conditions, puts));
-        assertThrows(StatusException.class, () -> open(List.of(puts, conditions)));
-        assertThrows(StatusException.class, () -> open(Collections.nCopies(100, conditions)));
+        List<Request.Operation> put = List.of(Request.Put.of("z", ""));
+        return new Request.Txn(Collections.nCopies(count, onRange), put, put);
     }
 
     private void open(List<Request> requests) {
         RequestCost open = RequestCost.NONE;
         for (Request request : requests) {
-            open = open.plus(RequestCost.inLog(request, state.store(), ImmutableMultimap.of(), open));
+            open = open.plus(RequestCost.inLog(request, state.store()));
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.Command;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Bounds;
 import dev.quorate.etcd.Compare;
+import dev.quorate.etcd.Cost;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Request;
@@ -69,6 +70,7 @@ class EtcdMachineTest {
                             new DeleteRange(KeyRange.of("a"), true)),
                     List.of(Range.of(KeyRange.of("a")))),
             Put.of("a", "again"),
+            new Request.Bounded(new Put("a", "", 0, false, true, false), new Cost(0, 1)),
             new NoOp());
 
     private final EtcdMachine machine = new EtcdMachine();

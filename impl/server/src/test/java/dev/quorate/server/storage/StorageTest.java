@@ -446,9 +446,9 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 10", "format 11"));
+        Files.writeString(identity, text.replace("format 11", "format 12"));
         assertTrue(
-                refused(IDENTITY).startsWith(identity + " has format 11, but this release reads format 10; start the"));
+                refused(IDENTITY).startsWith(identity + " has format 12, but this release reads format 11; start the"));
         Files.writeString(identity, text);
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);
