@@ -33,10 +33,14 @@ public record Cost(long comparisons, long growth) {
 
     /** Whether an operation can cost more in one store than in another. */
     public static boolean dependsOnStore(Operation operation) {
+        return keepsValue(operation) || !rangeConditions(operation).isEmpty();
+    }
+
+    /** Whether an operation contains a put that keeps the old value. Only then does its growth depend on the store. */
+    public static boolean keepsValue(Operation operation) {
         return operation instanceof Txn txn
-                ? txn.conditions().stream().anyMatch(one -> !one.keys().isSingleKey())
-                        || txn.success().stream().anyMatch(Cost::dependsOnStore)
-                        || txn.failure().stream().anyMatch(Cost::dependsOnStore)
+                ? txn.success().stream().anyMatch(Cost::keepsValue)
+                        || txn.failure().stream().anyMatch(Cost::keepsValue)
                 : operation instanceof Put put && put.keepsValue();
     }
 

@@ -13,19 +13,30 @@ import dev.quorate.etcd.Request.Txn;
 import dev.quorate.etcd.StateMachine.Applied;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/**
- * Operations on keys that take effect together.
- *
- * @param before the state before the first operation. All conditions are about this state, also those of transactions
- *     inside of others
- * @param reader answers each read, in the state that the operations before it have left
- */
-public record Transaction(State before, BiFunction<State, Range, Answer> reader) {
+/** Operations on keys that take effect together. An instance belongs to one thread. */
+public final class Transaction {
+    private final State before;
+    private final BiFunction<State, Range, Answer> reader;
+
+    /** Conditions may cover a million keys, so each is evaluated only once. */
+    private final IdentityHashMap<Txn, Boolean> outcomes = new IdentityHashMap<>(1);
+
+    /**
+     * @param before the state before the first operation. All conditions are about this state, also those of
+     *     transactions inside of others
+     * @param reader answers each read, in the state that the operations before it have left
+     */
+    public Transaction(State before, BiFunction<State, Range, Answer> reader) {
+        this.before = before;
+        this.reader = reader;
+    }
+
     static Transaction withoutReads(State before) {
         return new Transaction(before, (s, range) -> new Unread(s.revision(), before));
     }
@@ -70,7 +81,7 @@ public record Transaction(State before, BiFunction<State, Range, Answer> reader)
     }
 
     private boolean holds(Txn txn) {
-        return txn.conditions().stream().allMatch(this::holds);
+        return outcomes.computeIfAbsent(txn, any -> txn.conditions().stream().allMatch(this::holds));
     }
 
     private boolean holds(Compare condition) {

@@ -28,11 +28,11 @@ record RequestCost(long bytes, long comparisons) {
     /** The conditions of a request may look at this many keys. */
     private static final long MAX_COMPARISONS = 1_000_000;
 
-    /** While the open requests of a server have this many, further ones with conditions on ranges are refused. */
-    private static final long OPEN_COMPARISONS = 2 * MAX_COMPARISONS;
+    /** The open requests of a server may have this many. All later writes wait for them, for about a third of a second. */
+    private static final long OPEN_COMPARISONS = 1_500_000;
 
     /** A range counts as if it had this many keys more, so that it rarely exceeds its limit if others write to it. */
-    private static final long UNSEEN_KEYS = 2_000;
+    private static final long UNSEEN_KEYS = 1_500;
 
     /** For the same reason, the values that a request keeps count as this much longer. */
     private static final int UNSEEN_BYTES = 32 << 10;
@@ -48,7 +48,7 @@ record RequestCost(long bytes, long comparisons) {
             return inMemory(request);
         }
         Cost cost = checkConditions(operation, store);
-        long unseen = Cost.dependsOnStore(operation) ? UNSEEN_BYTES : 0;
+        long unseen = Cost.keepsValue(operation) ? UNSEEN_BYTES : 0;
         return new RequestCost(
                 Math.max(memory(request), cost.growth() + unseen),
                 cost.comparisons() + Cost.rangeConditions(operation).size() * UNSEEN_KEYS);
@@ -65,7 +65,7 @@ record RequestCost(long bytes, long comparisons) {
     RequestCost plus(RequestCost more) {
         if (more.bytes > MAX_BYTES) {
             throw RequestChecks.tooLarge();
-        } else if (bytes + more.bytes > MAX_BYTES || (more.comparisons > 0 && comparisons >= OPEN_COMPARISONS)) {
+        } else if (bytes + more.bytes > MAX_BYTES || comparisons + more.comparisons > OPEN_COMPARISONS) {
             throw Errors.tooManyRequests();
         }
         return new RequestCost(bytes + more.bytes, comparisons + more.comparisons);

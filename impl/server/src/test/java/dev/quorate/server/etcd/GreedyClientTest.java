@@ -348,6 +348,19 @@ class GreedyClientTest {
     }
 
     @Test
+    void onlyOneRequestThatComparesAMillionKeysMayBeOpen() {
+        apply(keys(10_000));
+        open(List.of(conditions(100), conditions(1)));
+        assertThrows(StatusException.class, () -> open(Collections.nCopies(2, conditions(100))));
+    }
+
+    @Test
+    void aConditionOnARangeTakesNoRoomFromOtherWrites() {
+        assertTrue(RequestCost.inLog(conditions(1), state.store()).bytes() < 2_000);
+        open(Collections.nCopies(1_000, conditions(1)));
+    }
+
+    @Test
     void aServerThatIsBehindSubmitsNoConditionsOnTooManyKeys() {
         assertEquals(
                 "etcdserver: the conditions of the txn request cover too many keys",
