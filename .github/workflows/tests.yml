@@ -16,3 +16,17 @@ jobs:
       - uses: actions/checkout@v6.0.2
       - run: git config --global --add safe.directory "$PWD"
       - run: .ci/run
+
+  # The README's two commands, as a user with a recent JDK runs them.
+  jdk-25:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6.0.2
+      - uses: actions/setup-java@v5.6.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: env -u CI ./quorate verify
+      - run: env -u CI mvn -B verify

@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Evaluates the expressions of one spec on symbolic values. Its methods throw a {@link Refusal} for what it does not know. */
+@SuppressWarnings("this-escape") // Its helpers only keep the reference for later.
 public class Translator {
     private final Scope constant = new Scope(Map.of());
     private final Extrema extrema = new Extrema(this);
