@@ -98,7 +98,8 @@ final class Links {
         if (isChapter(file)) {
             return file.getFileName().toString().replace("README", "index").replace(".md", ".html");
         }
-        return "source/" + name(file) + (isImage(file) ? "" : ".html");
+        // Hosts such as GitHub Pages leave out names that begin with a dot.
+        return ("source/" + name(file)).replace("/.", "/_") + (isImage(file) ? "" : ".html");
     }
 
     /** The path from the root of the project. */
