@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstProjectTest {
     /** Libraries that the build has fetched already are not fetched again. */
     private static final String PREPARE = """
-            mkdir -p home/.m2 quorate empty
-            cp -al ~/.m2/repository home/.m2 2> /dev/null || cp -R ~/.m2/repository home/.m2
+            mkdir -p home/.m2/repository quorate empty
+            cp -al "$JARS/." home/.m2/repository 2> /dev/null || cp -Rf "$JARS/." home/.m2/repository
             rm -rf home/.m2/repository/dev/quorate
             tar -C "$ROOT" --exclude=target --exclude=.git -cf - . | tar -C quorate -xf -
             """;
@@ -42,6 +42,7 @@ class FirstProjectTest {
     void thePageWorksFromAnEmptyFolder() throws IOException, InterruptedException {
         ProcessBuilder preparation = bash(PREPARE, folder);
         preparation.environment().put("ROOT", Repository.ROOT.toAbsolutePath().toString());
+        preparation.environment().put("JARS", System.getProperty("localRepository"));
         assertEquals("", output(preparation));
 
         List<Step> steps = steps(Files.readAllLines(Repository.ROOT.resolve("conformance/toolkit/README.md")));
