@@ -54,6 +54,9 @@ public record Exercise(Path folder) {
      * @throws BadInputException if there is nothing to write
      */
     public List<Path> write() {
+        if (Files.isRegularFile(folder)) {
+            throw new BadInputException(folder + ": this is a file; name a folder");
+        }
         List<Path> written = new ArrayList<>();
         try {
             Files.createDirectories(folder);

@@ -47,9 +47,12 @@ public final class StarterProject {
      *
      * @param home the folder of Quorate, from which the project gets the toolkit: a release has it in a Maven
      *     repository, and a clone can install it. Empty if Maven has the toolkit already
-     * @throws IllegalArgumentException if one of the files exists already. Then nothing is written
+     * @throws IllegalArgumentException if that is no folder, or one of the files exists already. Then nothing is written
      */
     public static void create(Path folder, Optional<Path> home, PrintStream out) {
+        if (folder.toString().isEmpty() || Files.isRegularFile(folder)) {
+            throw new IllegalArgumentException("'" + folder + "' is not a folder.");
+        }
         for (String file : FILES) {
             if (Files.exists(folder.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
                 throw new IllegalArgumentException(folder.resolve(file) + " exists already. Choose another folder.");

@@ -81,6 +81,14 @@ class StarterProjectTest {
     }
 
     @Test
+    void aFileOrAnEmptyNameIsRefused() throws IOException {
+        for (Path wrong : List.of(Files.createFile(folder.resolve("notes")), Path.of(""))) {
+            IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class, () -> create(wrong));
+            assertEquals("'" + wrong + "' is not a folder.", refusal.getMessage());
+        }
+    }
+
+    @Test
     void itUsesThisVersionOfTheToolkit() throws IOException {
         create(folder);
         Pattern version = Pattern.compile("(?s)<artifactId>quorate-\\w+</artifactId>\\s*<version>(.*?)</version>");
