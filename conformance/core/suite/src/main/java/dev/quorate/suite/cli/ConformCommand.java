@@ -105,8 +105,8 @@ final class ConformCommand implements Callable<Integer> {
                 new ModelTasks(inputs.shard().of(models, console), checks::conform, console).run(ParallelTasks.CORES);
         inputs.json().write("conform", results);
         console.line(
-                "conform: %d models, %s, %,d divergences, %.1f s",
-                results.where(result -> result.counts().containsKey("edges")).size(),
+                "conform: %s, %s, %,d divergences, %.1f s",
+                results.asExpected("models"),
                 TextReport.transitions(results.sum("steps"), results.sum("edges"), results.sum("checkedEdges")),
                 results.sum("divergences"),
                 results.seconds());

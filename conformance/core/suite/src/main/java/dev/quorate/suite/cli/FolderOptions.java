@@ -87,8 +87,9 @@ final class FolderOptions {
     /** Reports these options if there is no folder. Quorate's own models state their results in comments. */
     void checkNotGiven(boolean hasCheckpoints) {
         if (recursive || record || (fresh && !hasCheckpoints) || tlcExit || simulate || acceptsView) {
-            throw new BadInputException("--recursive, --record, --fresh, --simulate, --accept-view and --tlc-exit"
-                    + " need a folder of specs, such as  quorate check --record specs");
+            throw new BadInputException(
+                    (tlcExit ? "--tlc-exit needs" : "--recursive, --record, --fresh, --simulate and --accept-view need")
+                            + " a folder of specs, such as  quorate check --record specs");
         }
     }
 
