@@ -24,7 +24,7 @@ public final class Transaction {
     private final State before;
     private final BiFunction<State, Range, Answer> reader;
 
-    /** Conditions may cover a million keys, so each is evaluated only once. */
+    /** Conditions may cover many keys, so each is evaluated only once. */
     private final IdentityHashMap<Txn, Boolean> outcomes = new IdentityHashMap<>(1);
 
     /**

@@ -424,7 +424,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         whenServing(call, RequestCost.inMemory(request), () -> {
             RequestChecks.checkSpace(request, isFull(), state().leases().byId().size());
             RequestChecks.checkDeletions(request, state());
-            RequestCost cost = RequestCost.inLog(request, state().store());
+            RequestCost cost = RequestCost.inLog(request, state().store(), attempt - 1);
             if (RequestChecks.needsSpace(request)
                     && !service.hasRoom(pending.plus(cost).bytes())) {
                 throw Errors.tooManyRequests();

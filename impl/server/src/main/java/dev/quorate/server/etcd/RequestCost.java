@@ -26,32 +26,36 @@ record RequestCost(long bytes, long comparisons) {
     private static final int MAX_RANGE_CONDITIONS = 128;
 
     /** The conditions of a request may look at this many keys. */
-    private static final long MAX_COMPARISONS = 1_000_000;
+    private static final long MAX_COMPARISONS = 250_000;
 
-    /** The open requests of a server may have this many. All later writes wait for them, for about a third of a second. */
-    private static final long OPEN_COMPARISONS = 1_500_000;
+    /** The open requests of a server may have this many. All later writes wait for them, for about a tenth of a second. */
+    private static final long OPEN_COMPARISONS = 2 * MAX_COMPARISONS;
 
     /** A range counts as if it had this many keys more, so that it rarely exceeds its limit if others write to it. */
-    private static final long UNSEEN_KEYS = 1_500;
+    private static final long UNSEEN_KEYS = 500;
 
     /** For the same reason, the values that a request keeps count as this much longer. */
-    private static final int UNSEEN_BYTES = 32 << 10;
+    private static final long UNSEEN_BYTES = 32 << 10;
 
     /** The cost of a request that is not in the log. */
     static RequestCost inMemory(Request request) {
         return new RequestCost(memory(request), 0);
     }
 
-    /** The cost of a write. Fails the call if its conditions would take too long. */
-    static RequestCost inLog(Request request, Store store) {
+    /**
+     * The cost of a write. Fails the call if its conditions would take too long.
+     *
+     * @param misses how often it has cost more than expected. Each time doubles the allowance for unseen writes
+     */
+    static RequestCost inLog(Request request, Store store, int misses) {
         if (!(request instanceof Request.Operation operation)) {
             return inMemory(request);
         }
         Cost cost = checkConditions(operation, store);
-        long unseen = Cost.keepsValue(operation) ? UNSEEN_BYTES : 0;
+        long unseen = Cost.keepsValue(operation) ? UNSEEN_BYTES << misses : 0;
         return new RequestCost(
                 Math.max(memory(request), cost.growth() + unseen),
-                cost.comparisons() + Cost.rangeConditions(operation).size() * UNSEEN_KEYS);
+                cost.comparisons() + Cost.rangeConditions(operation).size() * (UNSEEN_KEYS << misses));
     }
 
     /** The request as it goes into the log. This server may be far behind, so the replicas must hold it to this cost. */

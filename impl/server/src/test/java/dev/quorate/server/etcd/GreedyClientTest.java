@@ -348,15 +348,15 @@ class GreedyClientTest {
     }
 
     @Test
-    void onlyOneRequestThatComparesAMillionKeysMayBeOpen() {
+    void onlyOneRequestWithTheMostComparisonsMayBeOpen() {
         apply(keys(10_000));
-        open(List.of(conditions(100), conditions(1)));
-        assertThrows(StatusException.class, () -> open(Collections.nCopies(2, conditions(100))));
+        open(List.of(conditions(25), conditions(1)));
+        assertThrows(StatusException.class, () -> open(Collections.nCopies(2, conditions(25))));
     }
 
     @Test
     void aConditionOnARangeTakesNoRoomFromOtherWrites() {
-        assertTrue(RequestCost.inLog(conditions(1), state.store()).bytes() < 2_000);
+        assertTrue(RequestCost.inLog(conditions(1), state.store(), 0).bytes() < 2_000);
         open(Collections.nCopies(1_000, conditions(1)));
     }
 
@@ -409,7 +409,7 @@ class GreedyClientTest {
     private void open(List<Request> requests) {
         RequestCost open = RequestCost.NONE;
         for (Request request : requests) {
-            open = open.plus(RequestCost.inLog(request, state.store()));
+            open = open.plus(RequestCost.inLog(request, state.store(), 0));
         }
     }
 }
