@@ -6,6 +6,8 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -94,8 +96,7 @@ public final class StarterProject {
     }
 
     private static String withRepository(String pom, Path repository) {
-        return pom.replace(
-                "  <dependencies>", """
+        return pom.replace("  <dependencies>", """
                   <repositories>
                     <repository>
                       <id>quorate</id>
@@ -104,6 +105,15 @@ public final class StarterProject {
                   </repositories>
 
                   <dependencies>\
-                """.formatted(repository.toUri().toString().replace("&", "&amp;")));
+                """.formatted(url(repository).replace("&", "&amp;")));
+    }
+
+    /** Unlike {@link Path#toUri}, leaves letters such as ü as they are. Maven would decode each of their bytes alone. */
+    private static String url(Path folder) {
+        try {
+            return new URI("file", "", folder.toUri().getPath(), null, null).toString();
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(folder + " has no URL", e);
+        }
     }
 }
