@@ -496,7 +496,11 @@
               <quorate.selection>${quorate.tier} -pl :${project.artifactId} -am</quorate.selection>
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
-            <argLine>${surefire.jvm}</argLine>
+            <!-- As with the launcher, numbers and the C library's messages do not depend on the user's language. -->
+            <argLine>${surefire.jvm} -Duser.language=en -Duser.country=US</argLine>
+            <environmentVariables>
+              <LANGUAGE>C</LANGUAGE>
+            </environmentVariables>
             <!-- Test classes run side by side in two JVMs: each needs its own ports and folders. -->
             <forkCount>2</forkCount>
             <!-- What servers log and properties tried: in target/surefire-reports, beside what failed. -->
