@@ -30,3 +30,17 @@ jobs:
           cache: maven
       - run: env -u CI ./quorate verify
       - run: env -u CI mvn -B verify
+
+  # Its bash is from 2007, and its tools are BSD's.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6.0.2
+      - uses: actions/setup-java@v5.6.0
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: /bin/bash quorate demo
+      - name: A second command builds nothing
+        run: /bin/bash quorate show raft 2> errors && ! grep . errors

@@ -178,12 +178,18 @@ final class LocalCluster {
         return arguments;
     }
 
+    private static String forShell(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w./:=,-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
+
     /** The server gets the tuning of this JVM. It ends even if this process is killed. */
     private void start(int id, List<String> jvm, List<String> arguments) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command = new ArrayList<>(List.of(java));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("-X"))
+                .filter(option -> option.startsWith("-X") || option.startsWith("--sun-misc-unsafe"))
                 .forEach(command::add);
         command.addAll(jvm);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), ServerCommands.class.getName()));
@@ -279,7 +285,7 @@ final class LocalCluster {
                 return process(ended.get()).exitValue();
             } else if (ended.isPresent()) {
                 say("%s. Restart it with:", ending(ended.get()));
-                say("  %s %s", PROGRAM, String.join(" ", arguments(ended.get(), options)));
+                say("  %s %s", PROGRAM, forShell(arguments(ended.get(), options)));
                 running.remove(ended.get());
                 needsLeader = true;
             }

@@ -120,6 +120,8 @@ class LauncherTest {
     /** The JVM would crash with it. */
     @Test
     void anArchiveThatWasCutOffIsReplaced() throws Exception {
+        // The bash of macOS compares whole seconds.
+        Files.setLastModifiedTime(jar, FileTime.from(Instant.EPOCH));
         check("serve", true, true);
         try (Stream<Path> archives = Files.list(folder.resolve("cache/quorate"))) {
             Files.writeString(archives.findFirst().orElseThrow(), "cla");
