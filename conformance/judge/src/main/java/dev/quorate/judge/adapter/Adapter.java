@@ -16,6 +16,7 @@ import java.util.Set;
 public interface Adapter {
     /** Starts a node with an empty disk. The judge does so for every node, in every run. */
     interface Factory {
+        /** Returns the new node. It must report to this host all that it does. */
         Adapter start(Host host) throws Exception;
     }
 

@@ -173,6 +173,7 @@ public abstract class Binding<S, E, M> {
         return Simulation.of(timing);
     }
 
+    /** The name of the spec, as in {@code quorate conform SPEC}. */
     public final String spec() {
         return spec;
     }
@@ -185,10 +186,12 @@ public abstract class Binding<S, E, M> {
                 .collect(Collectors.joining());
     }
 
+    /** The record for the values of the spec's variable {@code nodes}. */
     public final Class<S> stateType() {
         return stateType;
     }
 
+    /** The record, or the sealed interface of records, for the events at a node. */
     public final Class<E> eventType() {
         return eventType;
     }
@@ -204,6 +207,7 @@ public abstract class Binding<S, E, M> {
         return fields;
     }
 
+    /** The record, or the sealed interface of records, for the messages. */
     public final Class<M> messageType() {
         return messageType;
     }

@@ -34,18 +34,22 @@ public abstract class MachineBinding {
         this.environment = environment;
     }
 
+    /** The name of the spec. */
     public final String spec() {
         return spec;
     }
 
+    /** The class that a report names. */
     public final Class<?> code() {
         return code;
     }
 
+    /** The types of the requests that the code handles. */
     public final List<String> actions() {
         return actions;
     }
 
+    /** The types of the events in which the code takes no part. */
     public final List<String> environment() {
         return environment;
     }

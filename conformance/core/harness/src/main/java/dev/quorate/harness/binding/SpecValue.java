@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /** A value of a spec, with short ways to its parts. */
 public record SpecValue(Value value) {
+    /** A field of this record. Throws an {@link IllegalArgumentException} if there is none. */
     public SpecValue get(String field) {
         return Optional.ofNullable(value.asMappings().get(Value.of(field)))
                 .map(SpecValue::new)
@@ -31,18 +32,22 @@ public record SpecValue(Value value) {
         return Value.record(fields);
     }
 
+    /** A field that is an integer. */
     public long number(String field) {
         return get(field).number();
     }
 
+    /** This value, which must be an integer. */
     public long number() {
         return ((Value.Int) value).value();
     }
 
+    /** A field that is a string. */
     public String text(String field) {
         return get(field).text();
     }
 
+    /** This value, which must be a string. */
     public String text() {
         return ((Value.Str) value).value();
     }
@@ -52,6 +57,7 @@ public record SpecValue(Value value) {
         return name.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
     }
 
+    /** A field that is a Boolean. */
     public boolean isTrue(String field) {
         return ((Value.Bool) get(field).value).value();
     }
