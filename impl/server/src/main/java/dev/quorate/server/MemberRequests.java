@@ -87,7 +87,7 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         ReplicaStatus status = replica.status();
         // A server that has just started knows neither a term nor whether the members can change.
         boolean isFixed = replica.configuration().isEmpty() && status.term() > 0;
-        if (isFixed && membership.isRefused() && status.leader().isEmpty()) {
+        if (membership.isRefused() && status.leader().isEmpty()) {
             // It may run with a data folder that was replaced, and would still call itself a member.
             return Optional.of(new Response.Refused(Cause.NOT_NOW, membership.trouble()));
         }

@@ -73,8 +73,11 @@ class TwinsTest {
                 EtcdClient.await(client.put("k", "v"));
                 HttpResponse<String> answer =
                         remove(first.server(3), members(client).getMembers(1).getID());
-                assertEquals(400, answer.statusCode(), answer.body());
-                assertTrue(answer.body().contains("the server that asks is not a member"), answer.body());
+                // One refusal is not final, so it asks all servers in turns, itself too, until its time is up.
+                assertEquals(500, answer.statusCode(), answer.body());
+                assertTrue(
+                        answer.body().matches("(?s).*(that asks is not a member|another cluster with the same name).*"),
+                        answer.body());
                 assertEquals(3, members(client).getMembersCount());
                 assertEquals(Optional.of("v"), EtcdClient.await(client.get("k")));
             }
