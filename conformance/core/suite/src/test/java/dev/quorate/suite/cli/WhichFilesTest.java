@@ -22,8 +22,9 @@ class WhichFilesTest {
 
     private final SpecSandbox box;
 
-    WhichFilesTest(@TempDir Path folder) {
-        box = new SpecSandbox(folder).model("EXTENDS Naturals, Bounds  " + COUNTER, MODEL);
+    WhichFilesTest(@TempDir Path folder) throws IOException {
+        // On macOS, a link leads to the temporary folder.
+        box = new SpecSandbox(folder.toRealPath()).model("EXTENDS Naturals, Bounds  " + COUNTER, MODEL);
         box.module("lib/Bounds", "Holds(i) == TRUE");
     }
 
