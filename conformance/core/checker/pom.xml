@@ -14,7 +14,7 @@
   <properties>
     <internal>false</internal>
     <module.name>dev.quorate.checker</module.name>
-    <javadoc.files>dev/quorate/checker/value/*.java,dev/quorate/checker/verdict/Status.java,dev/quorate/checker/model/BadInputException.java</javadoc.files>
+    <javadoc.files>dev/quorate/checker/value/*.java,dev/quorate/checker/verdict/*.java,dev/quorate/checker/model/*.java</javadoc.files>
   </properties>
 
   <dependencies>

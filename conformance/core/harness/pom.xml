@@ -14,7 +14,7 @@
   <properties>
     <internal>false</internal>
     <module.name>dev.quorate.harness</module.name>
-    <javadoc.files>dev/quorate/harness/binding/*.java,dev/quorate/harness/check/ProtocolModel.java,dev/quorate/harness/transition/ConformanceReport.java</javadoc.files>
+    <javadoc.files>dev/quorate/harness/binding/*.java,dev/quorate/harness/check/ProtocolModel.java,dev/quorate/harness/transition/*.java</javadoc.files>
   </properties>
 
   <dependencies>
