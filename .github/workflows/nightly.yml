@@ -12,6 +12,8 @@ jobs:
   last-tier:
     runs-on: ubuntu-24.04
     container: debian:12
+    env:
+      LANG: C.UTF-8
     timeout-minutes: 240
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git maven openjdk-17-jdk procps

@@ -10,6 +10,8 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests need Debian's builds of a browser and of etcd.
     container: debian:12
+    env:
+      LANG: C.UTF-8
     timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git maven openjdk-17-jdk procps
