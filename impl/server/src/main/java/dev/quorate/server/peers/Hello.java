@@ -26,7 +26,7 @@ record Hello(
     static final int MAGIC = 0x51525445;
 
     /** The version of everything on the wire. Increase it with each change. */
-    static final int VERSION = 13;
+    static final int VERSION = 14;
 
     /** Maximum length of a name, in bytes of UTF-8. Five names fit into a frame of the handshake. */
     static final int NAME_BYTES = 200;

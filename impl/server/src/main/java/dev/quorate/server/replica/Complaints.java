@@ -20,6 +20,9 @@ import java.util.function.Supplier;
  * <p>Suppose that the leader's links or its disk take half a second. Its heartbeats arrive, and it commits, so it sees nothing
  * wrong. But its answers come too late, and all other servers send their clients away. Only they can know that.
  *
+ * <p>Or suppose that its process runs for 20 ms in every 600. Zab's followers then time out in turns and rejoin it, so they
+ * seldom complain at the same time. But this leader can notice its pauses. It reports them, and they count as interruptions.
+ *
  * <p>This is how a view change begins in PBFT (Castro and Liskov, OSDI 1999, section 4.5.2): enough backups have waited too
  * long, and their patience doubles while that does not help. The leader resigns as in {@link StalledLeaderCheck}, so safety
  * does not depend on this class. Times are in microseconds.
@@ -42,6 +45,9 @@ final class Complaints implements Service {
 
     private static final long QUICK = 300_000;
 
+    /** If a turn comes this much later than it was due, the process was paused, or busy with one task. */
+    private static final long PAUSE = 200_000;
+
     /** Each is followed by a number. */
     private enum Message {
         /** With the sender's time. */
@@ -51,7 +57,9 @@ final class Complaints implements Service {
         /** From a server with the same complaint. It repeats that time. */
         AGREE,
         /** With the term that must end. */
-        DEPOSE
+        DEPOSE,
+        /** From a leader that is paused most of the time, with its term. */
+        PAUSED
     }
 
     private record Ally(int agreements, long lastAt) {}
@@ -78,6 +86,11 @@ final class Complaints implements Service {
     /** Until when this server counts as one that reaches the leader, and is not catching up. */
     private long mayBlameUntil;
 
+    /** By how much its recent pauses were longer than the time between them. */
+    private long paused;
+
+    private long leaderPausesUntil;
+
     private boolean isDeposed;
     private boolean hasDeposed;
     private long patience = PATIENCE;
@@ -89,6 +102,31 @@ final class Complaints implements Service {
         this.self = self;
         this.voters = voters;
         this.network = network;
+    }
+
+    /**
+     * Called at the start of each turn.
+     *
+     * @param waited the time from the start of the last turn until this one was due, or began
+     * @param late the time since then
+     */
+    void turnBegins(long waited, long late) {
+        boolean isPause = late > PAUSE;
+        long change = isPause ? Math.min(late, HangDetector.LONGEST_STEP) : -waited - late;
+        paused = Math.max(0, Math.min(paused + change, PATIENCE));
+        if (isPause && leads && pausesOften()) {
+            send(voters.get(), Message.PAUSED, term);
+        }
+    }
+
+    /** One pause is not enough, however long. */
+    private boolean pausesOften() {
+        return paused > HangDetector.LONGEST_STEP;
+    }
+
+    /** Whether the leader is paused again and again, and this server is not. If they share a host, no election would help. */
+    boolean isLeaderPaused() {
+        return now < leaderPausesUntil && paused == 0;
     }
 
     /**
@@ -111,6 +149,7 @@ final class Complaints implements Service {
             term = status.term();
             patience *= hasDeposed ? 2 : 1;
             sinceFirstInterruption = 0;
+            leaderPausesUntil = 0;
             reached = lastIndex;
             hasDeposed = false;
             isDeposed = false;
@@ -169,13 +208,16 @@ final class Complaints implements Service {
         in.end();
         if (message == Message.DEPOSE) {
             isDeposed |= number == term;
+        } else if (message == Message.PAUSED) {
+            leaderPausesUntil = number == term ? now + COUNTS_FOR : leaderPausesUntil;
         } else if (message == Message.AGREE) {
             int before = allies.containsKey(from) ? allies.get(from).agreements : 0;
             allies.put(from, new Ally(now - number <= QUICK ? before + 1 : 0, now));
         } else if (message == Message.REACHED) {
             compareWithLeader(number);
         } else if (leads) {
-            send(Set.of(from), Message.REACHED, reached);
+            // Its pauses keep the followers behind, so that is no excuse.
+            send(Set.of(from), Message.REACHED, pausesOften() ? 0 : reached);
         } else if (blamesTheLeader()) {
             send(Set.of(from), Message.AGREE, number);
         }

@@ -181,6 +181,9 @@ public final class Replica<S, E, M> implements Turns {
     /** Whether the first turn was taken. Before that, the replica does not know the time. */
     private boolean started;
 
+    private long lastTurnAt;
+    private long nextTurnAt;
+
     /** What was applied when the disk last refused a snapshot. Until that grows, nobody can count on this replica. */
     private long stuckAt = -1;
 
@@ -317,6 +320,9 @@ public final class Replica<S, E, M> implements Turns {
     @Override
     public long turn(long now) {
         driver.alarms().now(now);
+        long dueAt = started ? Math.min(now, nextTurnAt) : now;
+        complaints.turnBegins(dueAt - lastTurnAt, now - dueAt);
+        lastTurnAt = now;
         again = false;
         if (!started) {
             started = true;
@@ -342,7 +348,8 @@ public final class Replica<S, E, M> implements Turns {
             next = Math.min(next, service.turn(now));
         }
         flush();
-        return again || !(isBackedUp() || (mailbox.isEmpty() && inbox.isEmpty())) ? now : next;
+        nextTurnAt = again || !(isBackedUp() || (mailbox.isEmpty() && inbox.isEmpty())) ? now : Math.max(now, next);
+        return nextTurnAt;
     }
 
     private long inboxBytes() {
@@ -512,8 +519,9 @@ public final class Replica<S, E, M> implements Turns {
         boolean writesWait = log.awaitsQuorum(self, state) || writesWaitForSnapshot();
         stalls.lookAsLeader(now, status.commitIndex(), writesWait, log.rounds(state));
         stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp && !compaction.isOverdue());
-        boolean isInterrupted =
-                canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader);
+        boolean isInterrupted = canHelp
+                && !stalls.abstains()
+                && (complaints.isLeaderPaused() || services.stream().anyMatch(Service::lacksALeader));
         complaints.look(now, status, isInterrupted, stalls.isReady());
         boolean leads = coreLeads();
         if (stalls.leadsTooLongWithoutState(now, leads, mustLoad())) {

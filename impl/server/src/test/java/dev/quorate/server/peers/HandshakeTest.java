@@ -64,7 +64,7 @@ class HandshakeTest {
         assertRefused(
                 new Frame(FrameType.HELLO, later),
                 Refusal.Reason.VERSION,
-                "expected frames of version 13, found version 14");
+                "expected frames of version 14, found version 15");
     }
 
     @Test

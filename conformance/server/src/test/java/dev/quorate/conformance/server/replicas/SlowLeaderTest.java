@@ -2,7 +2,9 @@ package dev.quorate.conformance.server.replicas;
 
 import static dev.quorate.harness.simulation.Environment.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.quorate.conformance.server.replicas.SimulatedClient.Workload;
 import dev.quorate.conformance.server.tracing.TracedProtocol;
@@ -17,10 +19,12 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three whole servers, each with a client that keeps writing. Links become slow so gradually that no timer notices. */
+/** Three whole servers, each with a client that keeps writing. */
 @Tag("long")
 class SlowLeaderTest {
     private final SplittableRandom random = new SplittableRandom(1);
@@ -31,17 +35,11 @@ class SlowLeaderTest {
 
     @ParameterizedTest
     @CsvSource({"raft, 400", "raft, 900", "multi-paxos, 450", "multi-paxos, 700", "zab, 400", "zab, 700"})
-    void aDistantLeaderIsReplacedOnce(String protocol, long millis) {
+    void aDistantLeaderServesInTimeOrIsReplacedOnce(String protocol, long millis) {
         SimulatedServer distant = start(protocol);
         moveAway(distant, millis);
         write(12);
-        long term = term();
-        List<Long> before = clients.stream().map(SimulatedClient::loadDone).toList();
-        write(10);
-        assertEquals(term, term());
-        for (int i = 0; i < clients.size(); i++) {
-            assertTrue(i == distant.number || clients.get(i).loadDone() >= before.get(i) + 9, "writes at server " + i);
-        }
+        assertSteadyWritesBeside(distant);
     }
 
     @ParameterizedTest
@@ -52,6 +50,54 @@ class SlowLeaderTest {
         moveAway(cluster.servers.get((leader.number + 1) % 3), 1200);
         write(20);
         assertEquals(term, term());
+    }
+
+    /** The pauses are about as long as the followers' shortest timeout, so they seldom give up at the same time. */
+    @ParameterizedTest
+    @MethodSource("pauses")
+    void aLeaderThatIsPausedAgainAndAgainIsReplacedOnce(String protocol, long pausedMillis, long runningMillis) {
+        environment.change(Setting.DELAY, 20);
+        SimulatedServer paused = start(protocol);
+        keepPausing(paused, pausedMillis, runningMillis);
+        write(10);
+        assertNotEquals(paused, cluster.leader().orElseThrow());
+        assertSteadyWritesBeside(paused);
+    }
+
+    @ParameterizedTest
+    @MethodSource("pauses")
+    void pausesOfAllServersDeposeNobody(String protocol, long pausedMillis, long runningMillis) {
+        start(protocol);
+        long term = term();
+        cluster.servers.forEach(server -> keepPausing(server, pausedMillis, runningMillis));
+        write(20);
+        assertEquals(term, term());
+    }
+
+    static Stream<Arguments> pauses() {
+        return Stream.of("raft", "multi-paxos", "zab")
+                .flatMap(protocol -> Stream.of(
+                        arguments(protocol, 450, 30),
+                        arguments(protocol, 550, 2),
+                        arguments(protocol, 570, 160),
+                        arguments(protocol, 630, 20)));
+    }
+
+    private void keepPausing(SimulatedServer server, long pausedMillis, long runningMillis) {
+        Runnable resume = server.life().orElseThrow().process.stop();
+        environment.agenda.in(1000 * pausedMillis, resume);
+        environment.agenda.in(
+                1000 * (pausedMillis + runningMillis), () -> keepPausing(server, pausedMillis, runningMillis));
+    }
+
+    private void assertSteadyWritesBeside(SimulatedServer sick) {
+        long term = term();
+        List<Long> before = clients.stream().map(SimulatedClient::loadDone).toList();
+        write(10);
+        assertEquals(term, term());
+        for (int i = 0; i < clients.size(); i++) {
+            assertTrue(i == sick.number || clients.get(i).loadDone() >= before.get(i) + 9, "writes at server " + i);
+        }
     }
 
     /** Returns the leader. */
@@ -67,6 +113,7 @@ class SlowLeaderTest {
         return cluster.leader().orElseThrow();
     }
 
+    /** The links become slow so gradually that no timer notices. */
     private void moveAway(SimulatedServer server, long millis) {
         for (long distance = 0; distance <= millis; distance += 50) {
             for (SimulatedServer other : cluster.servers) {
