@@ -23,6 +23,9 @@ final class Alarms implements Timing.Timers {
     private final long[] deadlines;
     private long now;
 
+    /** When the last moment to come back ends. */
+    private long backAt = -1;
+
     Alarms(int timers, RandomGenerator random) {
         this.random = random;
         deadlines = new long[timers];
@@ -30,12 +33,16 @@ final class Alarms implements Timing.Timers {
     }
 
     void now(long micros) {
-        long away = micros - next();
+        long due = next();
+        long away = micros - due;
         now = Math.max(now, micros);
         if (away > AWAY) {
+            // Suppose that it got a moment each time, and never ran that long at a stretch. No timer would ever expire.
+            long moment = due == backAt ? 0 : TO_COME_BACK;
+            backAt = micros + TO_COME_BACK;
             for (int timer = 0; timer < deadlines.length; timer++) {
                 if (deadlines[timer] != NEVER) {
-                    deadlines[timer] += away + TO_COME_BACK;
+                    deadlines[timer] += away + moment;
                 }
             }
         }

@@ -86,7 +86,7 @@ final class Complaints implements Service {
     /** Until when this server counts as one that reaches the leader, and is not catching up. */
     private long mayBlameUntil;
 
-    /** By how much its recent pauses were longer than the time between them. */
+    /** Grows with each pause, and shrinks while the turns come in time. */
     private long paused;
 
     private long leaderPausesUntil;
@@ -111,7 +111,8 @@ final class Complaints implements Service {
      * @param late the time since then
      */
     void turnBegins(long waited, long late) {
-        boolean isPause = late > PAUSE;
+        // A pause that all share must not count only at the leader, whose turn was due a little earlier.
+        boolean isPause = late > (leads ? PAUSE : PAUSE / 2);
         long change = isPause ? Math.min(late, HangDetector.LONGEST_STEP) : -waited - late;
         paused = Math.max(0, Math.min(paused + change, PATIENCE));
         if (isPause && leads && pausesOften()) {
@@ -132,7 +133,7 @@ final class Complaints implements Service {
     /**
      * Called in each turn.
      *
-     * @param isInterrupted whether the server sends its clients away, although nothing is wrong with itself
+     * @param isInterrupted whether the server sends its clients away or its leader is paused, and nothing is wrong with itself
      * @param standsStill whether it has not caught up at all for a while. The leader may be too slow to be joined
      */
     void look(long micros, ReplicaStatus status, boolean isInterrupted, boolean standsStill) {
@@ -186,9 +187,12 @@ final class Complaints implements Service {
         send(all, Message.COMPLAIN, now);
     }
 
-    /** A server without a leader may get no other reason for a turn. */
+    /** A server without a leader may get no other reason for a turn. And it sees its own pauses only if a turn was due. */
     @Override
     public long turn(long micros) {
+        if (micros < leaderPausesUntil) {
+            return micros + PAUSE / 10;
+        }
         return repeatAt > micros ? repeatAt : Long.MAX_VALUE;
     }
 

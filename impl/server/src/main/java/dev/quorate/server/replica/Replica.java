@@ -529,7 +529,7 @@ public final class Replica<S, E, M> implements Turns {
         } else if (stalls.mustResign()) {
             resign("writes or reads stalled, and a majority of the others is ready; check its links and disk");
         } else if (leads && complaints.mustResign()) {
-            resign("a majority of the servers gets its answers too late; check its links, disk and load");
+            resign("a majority of the servers gets its answers too late; check its links, disk, load and pauses");
         } else if (leads && scrubber.mustResign()) {
             resign("it cannot replace its damaged snapshot; check its disk");
         }

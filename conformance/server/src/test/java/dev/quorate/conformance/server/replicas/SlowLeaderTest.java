@@ -65,13 +65,22 @@ class SlowLeaderTest {
     }
 
     @ParameterizedTest
-    @MethodSource("pauses")
+    @MethodSource({"pauses", "shortPauses"})
     void pausesOfAllServersDeposeNobody(String protocol, long pausedMillis, long runningMillis) {
         start(protocol);
         long term = term();
         cluster.servers.forEach(server -> keepPausing(server, pausedMillis, runningMillis));
         write(20);
         assertEquals(term, term());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void serversThatRunOnlyInShortBurstsStillElectALeader(String protocol) {
+        SimulatedServer leader = start(protocol);
+        cluster.servers.forEach(server -> keepPausing(server, 260, 30));
+        leader.switchOff(true);
+        assertTrue(environment.await(() -> cluster.leader().isPresent(), 60 * SECOND));
     }
 
     static Stream<Arguments> pauses() {
@@ -83,9 +92,14 @@ class SlowLeaderTest {
                         arguments(protocol, 630, 20)));
     }
 
+    /** The leader only just notices these. */
+    static Stream<Arguments> shortPauses() {
+        return Stream.of("raft", "multi-paxos", "zab")
+                .flatMap(protocol -> Stream.of(arguments(protocol, 260, 30), arguments(protocol, 330, 200)));
+    }
+
     private void keepPausing(SimulatedServer server, long pausedMillis, long runningMillis) {
-        Runnable resume = server.life().orElseThrow().process.stop();
-        environment.agenda.in(1000 * pausedMillis, resume);
+        server.life().ifPresent(life -> environment.agenda.in(1000 * pausedMillis, life.process.stop()));
         environment.agenda.in(
                 1000 * (pausedMillis + runningMillis), () -> keepPausing(server, pausedMillis, runningMillis));
     }
