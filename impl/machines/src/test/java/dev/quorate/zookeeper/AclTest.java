@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,5 +44,12 @@ class AclTest {
             })
     void otherTextsAreInvalid(String text) {
         assertFalse(new Identity("ip", text).isValid());
+    }
+
+    @Test
+    void identitiesAreOrderedBySchemeAndThenById() {
+        List<Identity> sorted =
+                List.of(new Identity("digest", "b:1"), new Identity("digest", "c:1"), new Identity("x509", "a=1"));
+        assertEquals(sorted, Stream.of(2, 1, 0).map(sorted::get).sorted().toList());
     }
 }

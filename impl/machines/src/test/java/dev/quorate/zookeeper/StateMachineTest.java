@@ -73,6 +73,17 @@ class StateMachineTest {
         assertEquals(new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 2), stat("/"));
     }
 
+    @Test
+    void onlyAnAdministratorSeesTheHashOfAPassword() {
+        Identity alice = new Identity("digest", "alice:hash");
+        Acl readers = new Acl(Acl.READ, Identity.ANYONE);
+        List<Acl> acl = List.of(new Acl(Acl.ADMIN, alice), readers);
+        write(new Create("/a", Optional.empty(), acl, CreateMode.PERSISTENT, -1));
+        assertEquals(new Answer.Acls(acl, stat("/a")), Reads.getAcl(state, "/a", List.of(alice)));
+        List<Acl> hidden = List.of(new Acl(Acl.ADMIN, new Identity("digest", "alice:x")), readers);
+        assertEquals(new Answer.Acls(hidden, stat("/a")), Reads.getAcl(state, "/a", NOBODY));
+    }
+
     /** A multi that fails changes nothing, so a client can repeat it for ever. Once, that stopped all servers. */
     @Test
     void theCostOfAFailingMultiDoesNotDependOnTheStoredData() {
