@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Compact;
 import dev.quorate.etcd.Request.Put;
@@ -32,9 +33,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A client watches a key, and the server reaches new states. */
 class WatchHubTest {
+    // The numbers of fields that jetcd's classes lack.
+    private static final int WATCH_ID = 7;
+    private static final int TAKES_FRAGMENTS = 8;
+    private static final int IS_FRAGMENT = 7;
+
     /** The hub looks at the clock, and no test may depend on the speed of the machine. */
     private static final class CountingTicker implements Ticker {
         private long nanos;
@@ -373,5 +381,79 @@ class WatchHubTest {
         assertEquals(
                 List.of(false, true),
                 call.sent.stream().map(WatchResponse::getCanceled).toList());
+    }
+
+    private void create(WatchCreateRequest.Builder watch) {
+        stream.received(WatchRequest.newBuilder().setCreateRequest(watch).build());
+        thread.runPendingTasks();
+    }
+
+    private static WatchCreateRequest.Builder watchOf(String key) {
+        return WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(key));
+    }
+
+    @Test
+    void aWatchWithATakenIdOrAnEmptyRangeIsRefusedAndTheStreamGoesOn() {
+        create(watchOf("b").setUnknownFields(Messages.flag(WATCH_ID)));
+        create(watchOf("c").setUnknownFields(Messages.flag(WATCH_ID)));
+        create(watchOf("c").setRangeEnd(ByteString.copyFromUtf8("c")));
+        assertEquals(
+                List.of(
+                        "1 false ",
+                        "-1 true mvcc: duplicate watch ID provided on the WatchStream",
+                        "-1 true mvcc: watcher range is empty"),
+                call.sent.stream()
+                        .filter(WatchResponse::getCreated)
+                        .map(each -> each.getWatchId() + " " + each.getCanceled() + " " + each.getCancelReason())
+                        .toList());
+        apply(Put.of("b", "watched"));
+        apply(Put.of("c", "not watched"));
+        reach();
+        assertEquals(List.of(2L), revisions());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOPUT, 3", "NODELETE, 2"})
+    void aFilterLeavesOutItsKindOfEvents(WatchCreateRequest.FilterType filter, long left) {
+        create(watchOf("b").addFilters(filter));
+        apply(Put.of("b", "short-lived"));
+        apply(new Request.DeleteRange(KeyRange.of("b"), false));
+        reach();
+        assertEquals(List.of(left), revisions());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, '[1, 0]'", "false, [0]"})
+    void aLongRevisionIsDividedOnlyIfTheClientTakesFragments(boolean takesFragments, String flags) {
+        String value = "v".repeat(KeyService.MAX_BYTES * 2 / 3);
+        apply(Put.of("b1", value));
+        apply(Put.of("b2", value));
+        reach();
+        WatchCreateRequest.Builder watch =
+                watchOf("b").setRangeEnd(ByteString.copyFromUtf8("c")).setPrevKv(true);
+        create(takesFragments ? watch.setUnknownFields(Messages.flag(TAKES_FRAGMENTS)) : watch);
+        call.sent.clear();
+        apply(new Request.DeleteRange(new KeyRange("b", "c"), false));
+        reach();
+        assertEquals(List.of(4L, 4L), revisions());
+        assertEquals(
+                flags,
+                call.sent.stream()
+                        .map(response -> Messages.number(response.getUnknownFields(), IS_FRAGMENT))
+                        .toList()
+                        .toString());
+    }
+
+    @Test
+    void aWatchThatIsBehindByMoreThanOneMessageGetsAllEvents() {
+        for (int i = 0; i < 3; i++) {
+            apply(Put.of("b", "v".repeat(KeyService.MAX_BYTES * 2 / 3)));
+        }
+        reach();
+        create(watchOf("b").setStartRevision(1));
+        while (thread.runScheduledPendingTasks() >= 0) {
+            thread.runPendingTasks();
+        }
+        assertEquals(List.of(2L, 3L, 4L), revisions());
     }
 }
