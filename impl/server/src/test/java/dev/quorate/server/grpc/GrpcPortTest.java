@@ -1,13 +1,17 @@
 package dev.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import dev.quorate.server.etcd.Schema;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
@@ -17,10 +21,15 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,9 +50,11 @@ import org.junit.jupiter.api.Timeout;
 class GrpcPortTest {
     private static final BytesValue PART = BytesValue.of(ByteString.copyFrom(new byte[1 << 16]));
     private static final int PARTS = 1_000;
+    private static final String WATCH = "etcdserverpb.Watch/Watch";
 
     private final Methods methods = new Methods();
     private final AtomicInteger sent = new AtomicInteger();
+    private final CompletableFuture<Integer> sentAtFirst = new CompletableFuture<>();
     private final CompletableFuture<Call> waiting = new CompletableFuture<>();
     private final CompletableFuture<Page> slowPage = new CompletableFuture<>();
     private GrpcServer server;
@@ -55,7 +67,9 @@ class GrpcPortTest {
         methods.add("test/Echo", PART, (request, call) -> call.reply(request))
                 .add("test/Wait", PART, (request, call) -> waiting.complete(call))
                 .addPage("/slow", query -> slowPage)
-                .addStream("test/Flood", PART, Flood::new);
+                .addStream("test/Flood", PART, Flood::new)
+                .addStream(WATCH, WatchRequest.getDefaultInstance(), call -> new FailingFlood(call, sent, waiting))
+                .addJson("/watch", () -> Schema.method(WATCH));
         server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {});
         port = new GrpcPort(methods, server);
         port.listen(Transport.Config.local(0), Optional.empty(), names -> false);
@@ -84,6 +98,7 @@ class GrpcPortTest {
         @Override
         public void received(BytesValue request) {
             ready();
+            sentAtFirst.complete(sent.get());
         }
 
         @Override
@@ -161,6 +176,63 @@ class GrpcPortTest {
         assertTrue(sent.get() > 0 && sent.get() < 150, sent + " parts");
         slow.request(PARTS);
         assertEquals(Code.OK, end.join());
+    }
+
+    /** The library sees no reason to wake this stream: its own client has read everything. */
+    @Test
+    void aStreamThatWaitsForTheAnswersOfOthersGoesOnWhenTheyAreRead() {
+        Object answers = new Object();
+        long mostOfTheRoom = Runtime.getRuntime().maxMemory() / 5;
+        port.thread()
+                .submit(() -> server.unread.add(answers, new EmbeddedChannel(), mostOfTheRoom))
+                .syncUninterruptibly();
+        CompletableFuture<Code> end = new CompletableFuture<>();
+        begin("Flood", new byte[0], end).request(PARTS);
+        assertEquals(0, sentAtFirst.join());
+        port.thread().submit(() -> server.unread.release(answers)).syncUninterruptibly();
+        assertEquals(Code.OK, end.join());
+    }
+
+    /** Sends more than the sockets hold, and then fails. */
+    private record FailingFlood(Call call, AtomicInteger sent, CompletableFuture<Call> waiting)
+            implements Receiver<WatchRequest> {
+        @Override
+        public void received(WatchRequest request) {
+            ready();
+        }
+
+        @Override
+        public void ready() {
+            while (call.isReady()) {
+                call.send(WatchResponse.newBuilder()
+                        .setCancelReason("x".repeat(1 << 16))
+                        .build());
+                if (sent.incrementAndGet() == PARTS) {
+                    call.fail(new StatusException(Code.UNAVAILABLE, "no \"leader\""));
+                }
+            }
+            waiting.complete(call);
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void aStreamOfJsonWaitsForASlowClientAndEndsWithItsError() throws IOException {
+        URI watch = URI.create("http://127.0.0.1:" + port.address().getPort() + "/watch");
+        HttpURLConnection http = (HttpURLConnection) watch.toURL().openConnection();
+        http.setDoOutput(true);
+        http.getOutputStream().write("{}".getBytes(StandardCharsets.UTF_8));
+        try (BufferedReader lines =
+                new BufferedReader(new InputStreamReader(http.getInputStream(), StandardCharsets.UTF_8))) {
+            waiting.join();
+            assertTrue(sent.get() < PARTS, sent + " parts");
+            for (int part = 0; part < PARTS; part++) {
+                assertTrue(lines.readLine().startsWith("{\"result\":"));
+            }
+            assertEquals("""
+                    {"error":{"grpc_code":14,"http_code":503,"message":"no \\"leader\\"","http_status":"Service Unavailable"}}""", lines.readLine());
+            assertNull(lines.readLine());
+        }
     }
 
     @Test

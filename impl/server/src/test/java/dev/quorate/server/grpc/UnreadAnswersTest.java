@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.MessageLite;
 import dev.quorate.server.peers.RateLimitedLog;
+import io.grpc.Status.Code;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,5 +54,37 @@ class UnreadAnswersTest {
         }
         assertEquals(leavesGaps, greedy.isOpen());
         assertTrue(modest.isOpen());
+    }
+
+    private record NotingCall(List<StatusException> failures) implements Call {
+        @Override
+        public void send(MessageLite message) {}
+
+        @Override
+        public void end() {}
+
+        @Override
+        public void fail(StatusException why) {
+            failures.add(why);
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+    }
+
+    @Test
+    void whileTheMemoryIsFullOfRecentAnswersOnlyShortOnesAreSent() {
+        Channel reader = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+        unread.add("recent", reader, 100);
+        List<StatusException> failures = new ArrayList<>();
+        unread.admits(new NotingCall(failures), UnreadAnswers.FEW_BYTES, true);
+        assertEquals(List.of(), failures);
+        unread.admits(new NotingCall(failures), UnreadAnswers.FEW_BYTES + 1, true);
+        assertEquals(
+                List.of(Code.UNAVAILABLE),
+                failures.stream().map(StatusException::status).toList());
+        assertTrue(reader.isOpen());
     }
 }
