@@ -6,23 +6,35 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.etcd.EtcdMethod;
+import dev.quorate.server.grpc.CallException;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
+import io.etcd.jetcd.api.Member;
+import io.etcd.jetcd.api.MemberAddRequest;
+import io.etcd.jetcd.api.MemberAddResponse;
+import io.etcd.jetcd.api.MemberPromoteRequest;
+import io.etcd.jetcd.api.MemberPromoteResponse;
+import io.etcd.jetcd.api.MemberRemoveRequest;
+import io.etcd.jetcd.api.MemberRemoveResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +46,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MembersTest {
     private static final NodeId ONE = new NodeId("1");
     private static final NodeId FOUR = new NodeId("4");
+    private static final EtcdMethod<MemberAddResponse> ADD =
+            new EtcdMethod<>("Cluster/MemberAdd", false, MemberAddResponse.parser());
+    private static final EtcdMethod<MemberPromoteResponse> PROMOTE =
+            new EtcdMethod<>("Cluster/MemberPromote", false, MemberPromoteResponse.parser());
+    private static final EtcdMethod<MemberRemoveResponse> REMOVE =
+            new EtcdMethod<>("Cluster/MemberRemove", false, MemberRemoveResponse.parser());
 
     @TempDir
     private Path folder;
@@ -92,6 +110,47 @@ class MembersTest {
             asked.parts.view().change(Set.of(), Set.of(old.name())).join();
             assertTrue(cluster.server(cluster.leader()).parts.membership().wasRemoved(old));
         }
+    }
+
+    @Tag("long")
+    @Test
+    void aClientOfEtcdAddsALearnerPromotesItAndRemovesIt() throws IOException {
+        try (TestCluster cluster = TestCluster.of(3, folder);
+                EtcdClient client = cluster.client(cluster.leader())) {
+            cluster.move(FOUR);
+            cluster.start(FOUR);
+            Await.until(
+                    "it asks to be added", () -> cluster.server(FOUR).trouble().endsWith("`quorate admin add 4`"));
+            MemberAddRequest add = MemberAddRequest.newBuilder()
+                    .addPeerURLs("http://" + Addresses.text(cluster.address(FOUR)))
+                    .setIsLearner(true)
+                    .build();
+            Member learner = client.await(ADD, add).getMember();
+            assertEquals("4", learner.getName());
+            assertTrue(learner.getIsLearner());
+
+            MemberPromoteRequest promote =
+                    MemberPromoteRequest.newBuilder().setID(learner.getID()).build();
+            assertEquals(
+                    List.of("1", "2", "3", "4"),
+                    voters(client.await(PROMOTE, promote).getMembersList()));
+            String why = assertThrows(CallException.class, () -> client.await(PROMOTE, promote))
+                    .getMessage();
+            assertTrue(why.contains("can only promote a learner"), why);
+
+            MemberRemoveRequest remove =
+                    MemberRemoveRequest.newBuilder().setID(learner.getID()).build();
+            assertEquals(
+                    List.of("1", "2", "3"), voters(client.await(REMOVE, remove).getMembersList()));
+        }
+    }
+
+    private static List<String> voters(List<Member> members) {
+        return members.stream()
+                .filter(member -> !member.getIsLearner())
+                .map(Member::getName)
+                .sorted()
+                .toList();
     }
 
     /** Server 4 cannot join while another one is down, so the client's change waits. */
