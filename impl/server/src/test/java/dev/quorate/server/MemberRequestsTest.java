@@ -11,6 +11,7 @@ import dev.quorate.server.admin.Response.Cause;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.members.Member;
 import dev.quorate.server.members.Membership;
+import dev.quorate.server.members.Participant;
 import dev.quorate.server.members.Roster;
 import dev.quorate.server.members.ServerConnections;
 import dev.quorate.server.peers.Introduction;
@@ -93,6 +94,17 @@ class MemberRequestsTest {
     }
 
     @Test
+    void aClusterWithFixedMembersForgetsNoMember() {
+        Roster roster = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1"), id -> Long.parseLong(id.name()));
+        MemberRequests requests = new MemberRequests(
+                membership(SELF, roster, new NoConnections()),
+                new Replaced(new Mailbox<>(1, Input::bytes), false, Optional.empty()),
+                List::of);
+        Response response = requests.change(new Request.ChangeMember(TWO, Request.MemberStep.FORGET));
+        assertRefused(Cause.INVALID, "cannot change its members", response);
+    }
+
+    @Test
     void aConnectedServerThatDoesNotTakePartMakesNoMajority() {
         Response response = firstOfThree().change(new Request.ChangeMember(THREE, Request.MemberStep.LEAVE));
         assertRefused(Cause.INVALID, "only 1 of 2 voters", response);
@@ -153,6 +165,19 @@ class MemberRequestsTest {
 
         assertTrue(view.change(Set.of(), Set.of("2")).isCompletedExceptionally());
         assertEquals(List.of(), begun);
+    }
+
+    @Test
+    void aServerThatHasNotJoinedRefusesATransferAndSaysWhy() {
+        Roster own = new Roster(Set.of(SELF, TWO), Map.of(SELF, new Member(0, 7, "a:1", 0)));
+        Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
+        Membership membership = new Membership(
+                SELF, true, own, Optional.empty(), new NoConnections(), saved -> {}, Runnable::run, mailbox);
+        membership.turn(0);
+        List<Reply> replies = new ArrayList<>();
+        assertTrue(mailbox.offer(new Input.Transfer(TWO, replies::add)));
+        new Participant(membership, mailbox, null, null).turn(0);
+        assertEquals(List.of(new Reply.Refused(membership.trouble())), replies);
     }
 
     /** Server 1 can save nothing. Server 2 tells it that server 3 was added and removed. */

@@ -20,7 +20,7 @@ record ServerLine(String text, boolean leads) {
                 .exceptionally(why -> new ServerLine(address + AdminClient.reason(why), false));
     }
 
-    private static String text(ServerStatus standing) {
+    static String text(ServerStatus standing) {
         ReplicaStatus status = standing.status();
         if (!standing.joined()) {
             return "server %s  %s: %s".formatted(status.node(), standing.role(), standing.trouble());

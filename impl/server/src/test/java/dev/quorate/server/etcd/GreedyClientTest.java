@@ -156,6 +156,20 @@ class GreedyClientTest {
     }
 
     @Test
+    void aWaitingAnswerFailsWhenASnapshotIsLoaded() {
+        apply(Request.Put.of("a", ""));
+        frontEnd.aside(new NotingCall("slow", 0, any -> {}), Empty::getDefaultInstance);
+        List<StatusException> failures = new ArrayList<>();
+        frontEnd.aside(new SmallCall(20_000, failures), Empty::getDefaultInstance);
+        frontEnd.loading();
+        frontEnd.turnEnded();
+        thread.runPendingTasks();
+        assertEquals(
+                List.of(Errors.unknownOutcome().getMessage()),
+                failures.stream().map(Exception::getMessage).toList());
+    }
+
+    @Test
     void openWritesMustFitIntoTheOtherServers() {
         room = 15_000;
         frontEnd.serving(state);

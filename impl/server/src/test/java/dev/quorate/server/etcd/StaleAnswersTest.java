@@ -14,10 +14,12 @@ import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Methods;
+import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ReplicatedService;
+import io.etcd.jetcd.api.LeaderRequest;
 import io.etcd.jetcd.api.LeaderResponse;
 import io.etcd.jetcd.api.lock.LockRequest;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +126,42 @@ class StaleAnswersTest {
                         .filter(LeaderResponse.class::isInstance)
                         .map(each -> ((LeaderResponse) each).getHeader().getRevision())
                         .toList());
+    }
+
+    @Test
+    void anObserverThatWasTooSlowHearsOfTheLeaderOnceItReadsAgain() {
+        AtomicBoolean reading = new AtomicBoolean();
+        List<MessageLite> heard = new ArrayList<>();
+        Receiver<Message> observer = methods.begin("v3electionpb.Election/Observe", new SlowCall(reading, heard));
+        observer.received(filled(LeaderRequest.getDefaultInstance()));
+        thread.runPendingTasks();
+        List.copyOf(reads).forEach(Runnable::run);
+        thread.runPendingTasks();
+        assertEquals(List.of(), heard);
+        reading.set(true);
+        observer.ready();
+        thread.runPendingTasks();
+        assertEquals("a/1", ((LeaderResponse) heard.get(0)).getKv().getKey().toStringUtf8());
+    }
+
+    private record SlowCall(AtomicBoolean reading, List<MessageLite> heard) implements Call {
+        @Override
+        public void send(MessageLite message) {
+            heard.add(message);
+        }
+
+        @Override
+        public void end() {}
+
+        @Override
+        public void fail(StatusException why) {
+            throw new AssertionError(why);
+        }
+
+        @Override
+        public boolean isReady() {
+            return reading.get();
+        }
     }
 
     private Answer apply(Request request) {

@@ -539,6 +539,22 @@ class ClientPortTest {
     }
 
     @Test
+    void toolsSeeTheSettingsAndTheEphemeralZnodes() throws IOException {
+        assertEquals(
+                "clientPort=" + port.address().getPort()
+                        + "\ntickTime=100\nminSessionTimeout=200\nmaxSessionTimeout=2000\nmaxClientCnxns=20\n",
+                ask("conf"));
+        try (RawClient client = client()) {
+            client.send(1, OpCode.CREATE, create("/ephemeral", 1));
+            client.send(2, OpCode.CREATE, create("/persistent", 0));
+            client.skip();
+            client.skip();
+            String page = ask("mntr");
+            assertTrue(page.contains("zk_ephemerals_count\t1\n"), page);
+        }
+    }
+
+    @Test
     void clientsFindTheServersInAZnode() throws IOException {
         try (RawClient client = client()) {
             client.send(1, OpCode.GET_DATA, new GetDataRequest("/zookeeper/config", false));
