@@ -55,16 +55,9 @@ public final class Code<S, E, M> {
         }
     }
 
-    /**
-     * The code cannot execute a step: it throws, or a value does not fit its types. A protocol may throw this itself, to
-     * say in its own words what is wrong.
-     */
+    /** The code cannot execute a step: it throws, or a value does not fit its types. */
     public static final class StepFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
-
-        public StepFailure(String message) {
-            super(message);
-        }
 
         StepFailure(String message, Throwable cause) {
             super(message, cause);
@@ -103,8 +96,6 @@ public final class Code<S, E, M> {
                                     happening,
                                     step)
                             .map(ids::encode, messages::encode));
-        } catch (StepFailure e) {
-            throw e;
         } catch (MismatchException e) {
             throw new StepFailure(e.getMessage(), e);
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
