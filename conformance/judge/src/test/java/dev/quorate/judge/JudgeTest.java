@@ -308,6 +308,47 @@ class JudgeTest {
                         folder.resolve("run.txt"), "judge raft with 3 nodes, 3 voters, seed 1\n" + lines));
     }
 
+    /** An adapter that declares everything, and has only the methods that all must have. */
+    private record Boaster(Traits traits) implements Adapter {
+        Boaster(Delivery delivery) {
+            this(Traits.of(delivery, Feature.values()));
+        }
+
+        @Override
+        public void tick() {}
+
+        @Override
+        public void receive(int from, Object message) {}
+
+        @Override
+        public void propose(String command) {}
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CALLS, restart n1, restart",
+        "CALLS, read n1 r1, read",
+        "CALLS, lease-read n1 r1, leaseRead",
+        "CALLS, snapshot n1, snapshot",
+        "CALLS, transfer n1 n2, transfer",
+        "CALLS, add n1 n2, add",
+        "CALLS, remove n1 n2, remove",
+        "VIEWS, partition n1, view"
+    })
+    void aMethodThatTheTraitsNeedIsNamed(Delivery delivery, String event, String method) throws IOException {
+        assertMentions(
+                "the traits of the adapter need a method " + method,
+                replay(host -> new Boaster(delivery), event).problems());
+    }
+
+    @Test
+    void aScenarioWithALeaseMustTickAllClocksTogether() {
+        Adapter.Factory nodes = host -> new Boaster(Delivery.CALLS);
+        assertMentions(
+                "a lease needs clocks that agree",
+                assertThrows(BadInputException.class, () -> replay(nodes, "tick n1\nlease-read n1 r1")));
+    }
+
     @Test
     void aRaftThatNeedsEveryNodeFailsInASavedScenario() {
         Adapter.Factory unanimous = host -> new SmallRaft(host) {

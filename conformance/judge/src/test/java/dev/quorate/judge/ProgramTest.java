@@ -88,6 +88,35 @@ class ProgramTest {
     }
 
     @Test
+    void theOptionalRequestsHaveTheFieldsThatTheProtocolNames() throws IOException {
+        Path requests = folder.resolve("requests");
+        String[] command = shell("echo \"$line\" >> '" + requests + "'; echo \"{\\\"id\\\":$id,\\\"facts\\\":[]}\"");
+        command[2] = command[2]
+                .replace("calls", "views")
+                .replace("[],\"sizes", "[\"leases\",\"transfers\",\"membership\"],\"sizes");
+        Path scenario = Files.writeString(folder.resolve("run.txt"), """
+                judge raft with 4 nodes, 3 voters, seed 1
+                lease-read n1 r5
+                transfer n1 n2
+                add n1 n4
+                remove n1 n3
+                partition n1 n2
+                """);
+        try (Program program = new Program(List.of(command), false)) {
+            new Judge(program).savingIn(folder).replay(scenario);
+        }
+        String sent = Files.readString(requests).replace('"', '\'');
+        for (String request : List.of(
+                "'do':'lease-read','node':1,'read':5}",
+                "'do':'transfer','node':1,'peer':2}",
+                "'do':'add','node':1,'peer':4}",
+                "'do':'remove','node':1,'peer':3}",
+                "'do':'view','node':1,'reachable':[1, 2]}")) {
+            assertTrue(sent.contains(request), request + " in " + sent);
+        }
+    }
+
+    @Test
     void aProgramThatDoesNotStartIsNamed() {
         assertRefused("cannot run no-such-program", "no-such-program");
         assertRefused("status 3\nno disk", "sh", "-c", "echo no disk >&2; exit 3");

@@ -1,6 +1,7 @@
 package dev.quorate.judge.cores;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -10,6 +11,19 @@ class OwnRaftTest {
     @EnumSource
     void keepsTheRules(OwnCore core) {
         core.judge().seed(1).steps(15_000).keepsTheRules();
+    }
+
+    /** Few runs have leases, and these mostly have three nodes. Only they challenge a leader that holds a lease. */
+    @Test
+    @Tag("long")
+    void keepsTheRulesInManyRunsWithLeases() {
+        OwnCore.named("raft-complete")
+                .orElseThrow()
+                .judge()
+                .seed(1)
+                .sizes(3)
+                .steps(60_000)
+                .keepsTheRules();
     }
 
     @ParameterizedTest
