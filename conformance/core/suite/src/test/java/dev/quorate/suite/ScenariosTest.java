@@ -2,10 +2,12 @@ package dev.quorate.suite;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.harness.binding.Binding;
@@ -62,6 +64,16 @@ class ScenariosTest {
                     .forEach(line -> played.add(line.substring("protocol ".length())));
         }
         assertEquals(new TreeSet<>(Binding.specs()), played);
+    }
+
+    @Test
+    void anUnknownMessageIsRefusedWithTheNamesOfTheKnownOnes() {
+        String text = "protocol raft\nnodes n1 n2 n3\ntimeout n1\ndeliver n1->n2 Gossip\n";
+        String why = assertThrows(
+                        BadInputException.class,
+                        () -> ScenarioFile.of("my.txt", text).play())
+                .getMessage();
+        assertTrue(why.contains("unknown message \"Gossip\"; there are RequestVote,"), why);
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.quorate.suite.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,23 @@ class MutationTest {
     @Test
     void theModelsOfASmallSpecNoticeItsMutants() {
         theModelsOfASpecNoticeItsMutants("dns-cache");
+    }
+
+    @Tag("long")
+    @Test
+    void aResumedSearchTakesTheKeptResults(@TempDir Path folder) throws IOException {
+        String[] command = {"mutants", "--only", "spec", "dns-cache", "--resumable", folder.toString()};
+        Run.of(command).assertEnds(0, "0 survive  ok");
+        Path file = folder.resolve("dns-cache.txt");
+        List<String> lines = new ArrayList<>(Files.readAllLines(file));
+        String noticed = lines.stream()
+                .skip(1)
+                .filter(line -> !line.contains("\t"))
+                .findFirst()
+                .orElseThrow();
+        lines.set(lines.indexOf(noticed), noticed + "\tDnsCache.tla:1\t");
+        Files.write(file, lines);
+        Run.of(command).assertEnds(1, "1 survive  FAILED", "DnsCache.tla:1: " + noticed);
     }
 
     /** Mutants need the engine. Other commands fall back to TLC, and are only slower. */

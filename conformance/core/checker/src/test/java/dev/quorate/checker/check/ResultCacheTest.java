@@ -8,12 +8,14 @@ import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -160,6 +162,16 @@ class ResultCacheTest {
     void theCodeOfAUserIsAlwaysChecked() {
         simulation(Test.class).store(List.of());
         assertTrue(simulation(Test.class).results().isEmpty());
+    }
+
+    @Test
+    void storedResultsComeBackWithTheirDate() {
+        Result result = new Result(
+                Result.Kind.SIMULATION, "abd", "run", Status.OK, 1, Map.of("steps", 7L), Map.of(), List.of());
+        simulation(Checks.class).store(List.of(result));
+        Result known = simulation(Checks.class).results().orElseThrow().get(0);
+        assertEquals(result.with(Result.UNCHANGED_SINCE, known.fact(Result.UNCHANGED_SINCE)), known);
+        assertTrue(known.fact(Result.UNCHANGED_SINCE).matches(".*\\d.*"), known::toString);
     }
 
     private ResultCache.Stored simulation(Class<?> code) {

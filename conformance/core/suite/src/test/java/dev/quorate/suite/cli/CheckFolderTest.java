@@ -78,6 +78,14 @@ class CheckFolderTest {
     }
 
     @Test
+    void aLinkToAFolderIsFollowedUnlessItLeadsBackUp() throws IOException {
+        Path top = Files.createDirectory(folder.resolve("top"));
+        Files.createSymbolicLink(top.resolve("linked"), specs);
+        Files.createSymbolicLink(specs.resolve("up"), specs);
+        check(top, "--recursive").assertEnds(0, "linked/Clock", "1 of 1");
+    }
+
+    @Test
     void eachReportNamesTheModelsOfACopyAsSkipped() throws IOException {
         Files.createDirectory(specs.resolve("models"));
         write("models/Clock.tla", CLOCK);

@@ -37,6 +37,12 @@ class ClaimsCommandTest {
         assertTrue(Files.readString(report).contains("\"isTrue\" : true"));
     }
 
+    @Test
+    void aClaimAboutGossipIsMeasured() throws IOException {
+        String claim = claim("spread --nodes 10,100", "means within 1.5 rounds of theory", "");
+        assertEnds(0, claims(claim.replace("checked", "counted")), "claims: 1 of 1 as expected");
+    }
+
     /** Many names state the lesson, and the sentence states its opposite. */
     @Test
     void theVerdictFollowsTheSentenceAndNotTheName() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.harness.simulation.ReadMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +102,17 @@ class CommandLineTest {
     void theHelpIsWhereOneLooksForIt() {
         Run.of("--help").assertEnds(0, "Check:");
         Run.of("-h").assertEnds(0, "Check:");
+    }
+
+    @Test
+    void theConfigurationOfOneModelIsShown() {
+        run("show", "--cfg", "raft/forget-vote").assertEnds(0, "CONSTANT", "Node = ");
+        run("show", "--cfg", "raft").assertEnds(2, "--cfg: expected one model");
+    }
+
+    @Test
+    void theKindsOfReadsAreExplained() {
+        run("simulate", "raft", "--reads", "help").assertEnds(0, ReadMode.LOG.meaning() + " (linearizable)");
     }
 
     @Test

@@ -12,12 +12,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
-/** Tests the report of {@code quorate verify}, for a run that fails. */
+/** Tests the report of {@code quorate verify}, mostly for a run that fails. */
 class ReportTest {
     private static final String SPEC = """
             ---- MODULE Counter ----
@@ -94,6 +95,23 @@ class ReportTest {
         write("traces/loose.itf.json", Files.readString(Repository.ROOT.resolve("traces/raft/two-leaders.itf.json")));
         verify("counter").assertEnds(1, "index.html");
         assertTrue(Files.exists(folder.resolve("report/traces/raft/loose.html")));
+    }
+
+    @Tag("long")
+    @Test
+    void aProtocolWithCodeIsConfirmedAndSimulated() throws IOException {
+        Run.of(
+                        "verify",
+                        "basic-paxos/one-acceptor",
+                        "basic-paxos/forget-promise",
+                        "--output=" + folder,
+                        "--report=" + folder.resolve("report"))
+                .assertEnds(
+                        0, "confirms the engine on basic-paxos/one-acceptor", "lines of a log explained by TLC   ok");
+        String index = Files.readString(folder.resolve("report/index.html"));
+        // The steps of both simulations, which heal their clusters at the end.
+        assertTrue(index.matches("(?s).*>17,\\d{3}<.*"), index);
+        assertTrue(index.contains(">forget-promise<"), index);
     }
 
     private Run verify(String... specs) throws IOException {

@@ -57,6 +57,7 @@ class WrongVerdictsTest {
             PerSlot      | 1 | violates Refines
             ParamAlways  | 1 | violates Prop
             BoxInSpec    | 3 | BoxInSpec.tla:4:47: TLC ignores this conjunct
+            BoxForEach   | 3 | TLC ignores this conjunct
             BoxIf        | 0 | verified
             BoxIfInv     | 3 | TLC ignores this conjunct
             Unclosed     | 0 | verified
@@ -242,6 +243,18 @@ class WrongVerdictsTest {
         Run.of("check", "dns-cache/forget-time", "--write-traces", "--home", folder.toString())
                 .assertEnds(1, "is kept");
         assertEquals(followed, Files.readString(folder.resolve(name)));
+    }
+
+    @Tag("long")
+    @Test
+    void coverageTracesAreWrittenAndOldOnesDeleted() throws Exception {
+        Files.createSymbolicLink(
+                folder.resolve("specs"), Repository.ROOT.resolve("specs").toAbsolutePath());
+        Path coverage = folder.resolve("traces/dns-cache/coverage");
+        AtomicFile.write(coverage.resolve("small-99.itf.json"), "{}");
+        Run.of("check", "dns-cache/small", "--write-traces", "--home", folder.toString())
+                .assertEnds(0, "small-01.itf.json: ", "small-99.itf.json: deleted");
+        Run.of("conform", coverage.toString()).assertEnds(0, "traces as expected");
     }
 
     @Tag("long")

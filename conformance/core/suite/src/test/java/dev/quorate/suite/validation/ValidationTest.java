@@ -62,6 +62,15 @@ class ValidationTest {
         assertEquals(5, validation.nodes());
     }
 
+    /** Only the lines of a short log are kept in memory. */
+    @Test
+    void aWrongLineOfALongLogIsFound() throws IOException {
+        Path log = RandomWalk.write(folder.resolve("a.ndjson"), 42, 33_000, 30);
+        int line = lineWith(log, 1000, "\"currentTerm\":");
+        edited(log, line, text -> text.replaceFirst("\"currentTerm\":\\d+", "\"currentTerm\":77"));
+        assertUnexplained(validate(log), line, ", the log 77");
+    }
+
     @Test
     void logsOfSeparateProcessesAreMergedAndExplained() throws IOException {
         Path log = RandomWalk.write(folder.resolve("a.ndjson"), 5, 500, 1000);
