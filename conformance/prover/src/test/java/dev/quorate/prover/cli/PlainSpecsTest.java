@@ -64,6 +64,43 @@ class PlainSpecsTest {
         prove("--init", "Init", "--next", "Jump").assertEnds(1, "keeps Meet");
     }
 
+    @Test
+    void aValueThatIsChosenOutsideASetIsNoElementOfIt() throws IOException {
+        Files.writeString(module, """
+                ---- MODULE Clock ----
+                CONSTANT Value  VARIABLE x
+                None == CHOOSE v : v \\notin Value
+                Init == x \\in Value  Next == x' \\in Value  Clear == x' = None
+                Inv == x \\in Value \\cup {None} /\\ x # None
+                ====""");
+        Files.writeString(
+                module.resolveSibling("Clock.cfg"),
+                "CONSTANT Value = {a, b} None = None INIT Init NEXT Next INVARIANT Inv");
+        prove().assertEnds(0, "None \\notin Value");
+        prove("--init", "Init", "--next", "Clear").assertEnds(1, "keeps Inv", "x = None");
+    }
+
+    @Test
+    void aDefinitionWithVariablesCannotBeReplacedInsideAModule() throws IOException {
+        Files.writeString(module.resolveSibling("Part.tla"), "---- MODULE Part ----\nVARIABLE x  Val == x\n====");
+        Files.writeString(module, """
+                ---- MODULE Clock ----
+                EXTENDS Part
+                Init == x = 0  Next == x' = Val  One == 1  Inv == x = 0
+                ====""");
+        Files.writeString(
+                module.resolveSibling("Clock.cfg"), "CONSTANT Val <- [Part] One INIT Init NEXT Next INVARIANT Inv");
+        prove().assertEnds(2, "cannot replace a definition with variables inside a module");
+    }
+
+    @Test
+    void skippedConfigurationsAreNamed() throws IOException {
+        Files.writeString(module.resolveSibling("Clock.cfg"), "INIT Init NEXT Next INVARIANT Inv");
+        Files.writeString(module.resolveSibling("Watch.tla"), "---- MODULE Watch ----\nEXTENDS Clock\n====");
+        Files.writeString(module.resolveSibling("Watch.cfg"), "INIT Init NEXT Skip INVARIANT Inv");
+        prove().assertEnds(0, "Watch.cfg is skipped: name it");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         x = 0           | x' = I!Use          | Val <- Other | 2 | inside an INSTANCE

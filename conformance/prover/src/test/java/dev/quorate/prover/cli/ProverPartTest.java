@@ -12,4 +12,15 @@ class ProverPartTest {
     void verifyRunsTheProofsOfItsModels(@TempDir Path output) {
         Run.of("verify", "raft-rules/proof", "--output", output.toString()).assertEnds(0, "1 of 1 proved for any size");
     }
+
+    @Tag("long")
+    @Test
+    void aClaimIsProvedByTheProofOfItsSpec() {
+        Run.of("claims", "consensus/votes-at-any-size").assertEnds(0, "claims: 1 of 1 as expected");
+    }
+
+    @Test
+    void aSpecWithoutAProofIsRefused() {
+        Run.of("prove", "dns-cache").assertEnds(2, "dns-cache has no proof");
+    }
 }
