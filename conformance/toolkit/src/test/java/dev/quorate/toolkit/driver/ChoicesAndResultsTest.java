@@ -10,10 +10,13 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.Quorate;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Choices inside actions, and what methods return. */
 @SuppressWarnings({"unused", "SameNameButDifferent"}) // The check looks for these methods and records by name.
@@ -73,6 +76,72 @@ class ChoicesAndResultsTest {
             }
         }
         assertHas("read does not do what the spec does", failure(MAILBOX, AlwaysFirst::new));
+    }
+
+    @Test
+    void anEmptyResultIsNoNumber() {
+        class Silent extends Letters {
+            Optional<Integer> read(int n) {
+                letters.remove(n);
+                highest = Math.max(highest, n);
+                return Optional.empty();
+            }
+        }
+        assertHas("read", failure(MAILBOX.returning("read", "n"), Silent::new));
+    }
+
+    static class Counter {
+        record State(int x) {}
+
+        int x;
+
+        void up() {
+            x += x < 2 ? 1 : 0;
+        }
+
+        void reset() {
+            x = x == 2 ? 0 : x;
+        }
+
+        State state() {
+            return new State(x);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"IF x < 2 THEN Up ELSE Reset", "CASE x < 2 -> Up [] OTHER -> Reset"})
+    void aConditionInNextSelectsTheAction(String next) {
+        Spec spec =
+                spec(folder, "VARIABLE x\nInit == x = 0\nUp == x' = x + 1\nReset == x' = 0\nNext == " + next + "\n");
+        assertEquals(List.of(), spec.isFollowedBy(Counter::new).notTaken());
+        class NeverBack extends Counter {
+            @Override
+            void reset() {}
+        }
+        assertHas("event Reset", failure(spec, NeverBack::new));
+    }
+
+    @Test
+    void aChoiceInsideADisjunctionIsFound() {
+        Spec spec = spec(folder, """
+                VARIABLE x
+                Init == x = 0
+                Turn == /\\ x \\in 0..2
+                        /\\ (x = 0 /\\ \\E n \\in 1..2 : x' = n) \\/ (x # 0 /\\ \\E n \\in {0} : x' = n)
+                Next == Turn
+                """);
+        class Turning {
+            int x;
+
+            void turn(int n) {
+                x = (x == 0) == (n == 0) ? x : n;
+            }
+
+            Counter.State state() {
+                return new Counter.State(x);
+            }
+        }
+        assertEquals(List.of(), spec.isFollowedBy(Turning::new).notTaken());
     }
 
     static final class InOrder extends Letters {

@@ -133,6 +133,15 @@ class ModesTest {
         assertFalse(story.contains("asRefinement"), story);
     }
 
+    @Test
+    void withoutASeedAFailureNamesTheOneThatRepeatsIt() {
+        class NeverClosing extends Editors {
+            @Override
+            void save(int e) {}
+        }
+        assertHas(".underRandomSteps(", failure(spec(folder, EDITORS).underRandomSteps(), NeverClosing::new));
+    }
+
     static final class Wheel {
         record State(int x) {}
 
