@@ -17,11 +17,11 @@ public final class Configs {
 
     /** A copy with status and metrics pages on a free port. */
     static ServerConfig withHttp(ServerConfig config) {
-        return with(
-                config,
-                config.tls(),
-                config.etcd(),
-                Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        return withHttp(config, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    }
+
+    static ServerConfig withHttp(ServerConfig config, InetSocketAddress address) {
+        return with(config, config.tls(), config.etcd(), Optional.of(address));
     }
 
     static ServerConfig withEtcd(ServerConfig config, EtcdPort.Config port) {

@@ -15,14 +15,17 @@ import dev.quorate.server.admin.Response.Cause;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
+import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.peers.Logs;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.testing.Await;
+import dev.quorate.testing.Ports;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -63,6 +66,22 @@ class ServerTest {
             String refusal =
                     assertThrows(UsageException.class, () -> Server.start(keys)).getMessage();
             assertTrue(refusal.contains("(raft with ZooKeeper's tree), but this is"), refusal);
+        }
+    }
+
+    @Test
+    void aServerThatCannotOpenItsLastPortFreesTheOthers() throws IOException {
+        InetAddress local = InetAddress.getLoopbackAddress();
+        try (TestCluster cluster = TestCluster.silent(1, folder, "raft")) {
+            InetSocketAddress http = new InetSocketAddress(local, Ports.free(1).get(0));
+            ServerConfig config = Configs.withHttp(cluster.config(ONE), http);
+            try (ServerSocket taken = new ServerSocket(0, 1, local)) {
+                var etcd = new EtcdPort.Config((InetSocketAddress) taken.getLocalSocketAddress(), Optional.empty());
+                assertThrows(UsageException.class, () -> Server.start(Configs.withEtcd(config, etcd)));
+            }
+            try (Server server = Server.start(config)) {
+                assertEquals(Optional.of(http), server.httpAddress());
+            }
         }
     }
 

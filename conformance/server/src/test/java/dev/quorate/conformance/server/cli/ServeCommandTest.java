@@ -175,6 +175,40 @@ class ServeCommandTest {
         }
     }
 
+    @Tag("long")
+    @Test
+    void theServersOfALocalClusterGetItsOptions() throws IOException {
+        List<Integer> ports = Ports.free(3);
+        List<String> serve = List.of(
+                "serve",
+                "--local=1",
+                "--name=mine",
+                "--quota=10MB",
+                "--data=" + folder.resolve("data"),
+                "--port=" + ports.get(0),
+                "--etcd=" + ports.get(1),
+                "--http=" + ports.get(2));
+        List<String> command = ChildProcess.java(
+                ChildProcess.SHORT_LIVED, System.getProperty("java.class.path"), ServerCommands.class.getName(), serve);
+        try (ChildProcess cluster = new ChildProcess("local", command, folder.resolve("log"))) {
+            cluster.start();
+            Await.until(
+                    "it has a leader",
+                    Duration.ofMinutes(2),
+                    () -> cluster.printed().toString().contains("server 1 is the leader"));
+            Run status = Run.of(
+                    ServerCommands::run,
+                    "admin",
+                    "status",
+                    "--name=mine",
+                    "--timeout=2m",
+                    "--cluster=127.0.0.1:" + ports.get(0));
+            cluster.pid().flatMap(ProcessHandle::of).ifPresent(ProcessHandle::destroy);
+            Await.until("it has stopped its server", () -> !cluster.isRunning());
+            status.assertEnds(0, "server 1  leader");
+        }
+    }
+
     @Test
     void theLastFolderOfALocalClusterIsNoClusterOfOne() throws IOException {
         Files.createDirectories(folder.resolve("3"));
