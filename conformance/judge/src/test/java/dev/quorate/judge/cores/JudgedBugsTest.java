@@ -1,12 +1,16 @@
 package dev.quorate.judge.cores;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.suite.bugs.BugSource;
 import dev.quorate.suite.bugs.KnownBug;
 import dev.quorate.suite.bugs.PlantedBugsTest;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Repeats what the judge has found in our cores. */
@@ -42,5 +46,16 @@ class JudgedBugsTest extends PlantedBugsTest {
                         .map(KnownBug::name)
                         .collect(Collectors.toSet()),
                 "run `quorate bugs NAME --record judge`");
+    }
+
+    @Tag("long")
+    @Test
+    void theJudgeLooksOnlyAtRaftAndNamesTheBrokenRule() {
+        Map<String, KnownBug> bugs = BUGS.stream().collect(Collectors.toMap(KnownBug::name, bug -> bug));
+        JudgeLayer judge = new JudgeLayer();
+        assertFalse(judge.applies(bugs.get("abd/blind-write")));
+        KnownBug bug = bugs.get("raft/any-log-wins");
+        assertTrue(judge.applies(bug));
+        assertEquals("UpToDate", judge.find(bug).orElseThrow().what());
     }
 }

@@ -23,6 +23,11 @@ class BugsCommandTest {
                         "replay is never the only one.");
     }
 
+    @Test
+    void anUnknownLayerIsRefusedByItsPlainName() {
+        Run.of("bugs", "raft", "--record", "MODEL_CHEK").assertEnds(2, "layer model chek: expected one of model check");
+    }
+
     @Tag("long")
     @Test
     void aStoryShowsTheSpecTheCodeTheBugAndTheWayThere() {

@@ -128,6 +128,7 @@ class HistoryCommandTest {
                 "{:process 0, :type :invoke, :f :read, :value nil}{:process 0, :type :ok, :f :read, :value 0}");
         assertEnds(1, run(read.toString()), "no operation that could have taken effect before explains this result");
         assertEnds(0, run("--initial", "0", read.toString()), "1 linearizable");
+        assertEnds(2, run("--model", "consensus", "--initial", "0", read.toString()), "has no initial value to choose");
     }
 
     @Test

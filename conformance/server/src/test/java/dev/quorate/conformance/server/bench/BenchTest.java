@@ -10,6 +10,7 @@ import dev.quorate.conformance.server.bench.Contender.Client;
 import dev.quorate.conformance.server.bench.Measurements.Row;
 import dev.quorate.conformance.server.processes.ChildProcess;
 import dev.quorate.conformance.server.processes.LocalServer;
+import dev.quorate.conformance.server.processes.Processes;
 import dev.quorate.conformance.server.processes.ServerProgram;
 import dev.quorate.testing.Await;
 import java.io.UncheckedIOException;
@@ -76,6 +77,20 @@ class BenchTest {
                 "the load was stopped",
                 assertThrows(UncheckedIOException.class, () -> trial.measure(WRITES))
                         .getMessage());
+    }
+
+    @Test
+    void aWaitInVainDescribesEachServer() throws Exception {
+        ServerProgram program = fake("idle", "sleep", "3600").program().get();
+        try (Processes servers = new Processes(program, LocalServer.onFreePorts(2, folder))) {
+            servers.startAll();
+            String why = assertThrows(
+                            UncheckedIOException.class, () -> servers.await("one leads", Duration.ZERO, () -> false))
+                    .getMessage();
+            assertTrue(
+                    why.startsWith("still waiting after 0 s until one leads\nserver 1: UNKNOWN; its last line"), why);
+            assertTrue(why.contains("\nserver 2: "), why);
+        }
     }
 
     @Test

@@ -53,4 +53,11 @@ class BuggyReplicasTest {
         run.assertEnds(0, "fits nowhere");
         assertTrue(run.text().lines().count() <= 25, run::text);
     }
+
+    @Tag("long")
+    @Test
+    void theMatrixHasTheLayersOfTheServer() {
+        Run.of("bugs", "raft/forgotten-vote", "--matrix")
+                .assertEnds(0, "It checks what surrounds the protocol", "It tries orders of threads");
+    }
 }
