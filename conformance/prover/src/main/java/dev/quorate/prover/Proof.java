@@ -87,7 +87,8 @@ final class Proof {
         addSteps(init, Map.of(), behaviours);
         knowInvariants();
         claims.of(theorem.lemmas()).forEach(this::derive);
-        next = steps("Next", action(), state);
+        boolean isSpecification = Behaviour.isTemporal(claims.required(theorem.next()));
+        next = steps(isSpecification ? "Next" : theorem.next(), action(), state);
         addSteps(next, state, behaviours);
         consequences.values().removeIf(Behaviour::isTemporal);
         consequences.forEach(this::derive);

@@ -72,7 +72,7 @@ public final class Steps {
     /**
      * The steps of a formula.
      *
-     * @param name Init or Next
+     * @param name of the steps that have no name of their own
      * @param before the state before the steps; empty for Init
      * @param variables all must get a value
      */

@@ -77,7 +77,7 @@ class PlainSpecsTest {
                 module.resolveSibling("Clock.cfg"),
                 "CONSTANT Value = {a, b} None = None INIT Init NEXT Next INVARIANT Inv");
         prove().assertEnds(0, "None \\notin Value");
-        prove("--init", "Init", "--next", "Clear").assertEnds(1, "keeps Inv", "x = None");
+        prove("--init", "Init", "--next", "Clear").assertEnds(1, "Clear keeps Inv", "x = None");
     }
 
     @Test
