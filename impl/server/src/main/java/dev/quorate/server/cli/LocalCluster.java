@@ -261,7 +261,11 @@ final class LocalCluster {
             say("  %s client%s get greeting", PROGRAM, endpoints);
         }
         String peers = addresses(this::peerAddress);
-        say("  %s admin status%s", PROGRAM, peers.equals(ClusterInputs.LOCAL) ? "" : " --cluster " + peers);
+        say(
+                "  %s admin status%s%s",
+                PROGRAM,
+                name.equals("quorate") ? "" : " --name " + forShell(List.of(name)),
+                peers.equals(ClusterInputs.LOCAL) ? "" : " --cluster " + peers);
         // The page of a follower, because the leader will be killed.
         say("Watch the cluster at http://127.0.0.1:%d/", ports(leader == 1 ? ids.size() : 1).http);
         say("Ctrl-C stops all servers.");

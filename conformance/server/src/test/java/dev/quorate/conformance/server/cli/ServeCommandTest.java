@@ -195,7 +195,7 @@ class ServeCommandTest {
             Await.until(
                     "it has a leader",
                     Duration.ofMinutes(2),
-                    () -> cluster.printed().toString().contains("server 1 is the leader"));
+                    () -> cluster.printed().toString().contains("admin status --name mine --cluster"));
             Run status = Run.of(
                     ServerCommands::run,
                     "admin",
