@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The proofs of our own specs hold, and those of the rules fail without any one guard. */
+@NeedsSolver
 class ProofsTest {
     private static final Catalog CATALOG = Catalog.read(Path.of("../../specs"));
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole proofs. Each test changes a few lines of one tiny spec, mostly to get a wrong "proved". */
+@NeedsSolver
 class ProverTest {
     /** Nodes vote once, and a counter counts the votes. */
     private static final String SPEC = """

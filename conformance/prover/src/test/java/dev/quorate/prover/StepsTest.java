@@ -47,6 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** For each spec with a proof: the translated steps and claims are those of TLC's evaluator. */
+@NeedsSolver
 class StepsTest {
     private static final Catalog CATALOG = Catalog.read(Path.of("../../specs"));
     private static final int MOST_STEPS = 10_000;

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Prove invariants for any size: those of Paxos, Raft and Zab, or your own.")
 final class ProveCommand implements Callable<Integer>, ClaimDecider {
-    static final String NO_SOLVER = "not run, because the native library of z3 does not load on this machine";
+    static final String NO_SOLVER =
+            "not run, because the native library of z3 does not load on this machine; see conformance/LIMITS.md";
 
     @Parameters(
             paramLabel = "SPEC[/MODEL]|FILE",

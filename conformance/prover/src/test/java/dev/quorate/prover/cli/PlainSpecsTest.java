@@ -1,6 +1,7 @@
 package dev.quorate.prover.cli;
 
 import dev.quorate.prover.Modules;
+import dev.quorate.prover.NeedsSolver;
 import dev.quorate.suite.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A spec that knows nothing of this prover, and uses the names of proof modules for other things. */
+@NeedsSolver
 class PlainSpecsTest {
     private final Path module;
 

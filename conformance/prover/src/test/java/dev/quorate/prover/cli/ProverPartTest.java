@@ -1,11 +1,13 @@
 package dev.quorate.prover.cli;
 
+import dev.quorate.prover.NeedsSolver;
 import dev.quorate.suite.cli.Run;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@NeedsSolver
 class ProverPartTest {
     @Tag("long")
     @Test

@@ -2,10 +2,12 @@ package dev.quorate.prover.logic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.quorate.prover.NeedsSolver;
 import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+@NeedsSolver
 class CountingTest {
     @Test
     void theAxiomsHoldForAllSetsOfFourValues() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.value.Value;
+import dev.quorate.prover.NeedsSolver;
 import dev.quorate.prover.logic.Solver;
 import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Operator;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the translation of random expressions with TLC's evaluator, in random states. */
+@NeedsSolver
 class TranslatorTest {
     private static final int SEEDS = Integer.getInteger("seeds", Boolean.getBoolean("quorate.full") ? 12 : 1);
     private static final int EXPRESSIONS = 400;
