@@ -103,7 +103,8 @@ final class AdminCommand {
             }
             if (!isLed) {
                 System.err.println(
-                        "no leader: none of these servers says that it leads. " + DiskException.LOST_MAJORITY);
+                        "no leader: none of these servers says that it leads. Are all servers running, and in --cluster? "
+                                + DiskException.LOST_MAJORITY);
             }
             return isLed ? 0 : ServerCommands.UNDECIDED;
         });
