@@ -1,8 +1,11 @@
 package dev.quorate.checker.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,5 +21,16 @@ class PrintoutTest {
             List.of("first", Character.toString(0xD83D), "last").forEach(printout::add);
         }
         assertEquals(List.of("first", "?", "last"), Files.readAllLines(file));
+    }
+
+    @Test
+    void aFileThatCannotBeWrittenIsNamed(@TempDir Path folder) {
+        try (Printout printout = new Printout(folder, 1)) {
+            String message = assertThrows(
+                            UncheckedIOException.class,
+                            () -> List.of("first", "left out", "last").forEach(printout::add))
+                    .getMessage();
+            assertTrue(message.startsWith(folder + ": cannot write the file: "), message);
+        }
     }
 }

@@ -49,8 +49,12 @@ class BlockEngineTest {
     }
 
     private static Optional<Ending> expandLast(BlockEngine engine, List<Chunk> levels) {
+        return expandLast(engine, Set.of(), levels);
+    }
+
+    private static Optional<Ending> expandLast(BlockEngine engine, Set<String> facts, List<Chunk> levels) {
         Input only = new Input(levels.get(levels.size() - 1).states(), 0, BitSet.valueOf(new long[] {1}));
-        return engine.expand(Set.of(), List.of(only), 100, levels::add);
+        return engine.expand(facts, List.of(only), 100, levels::add);
     }
 
     @Test
@@ -83,6 +87,28 @@ class BlockEngineTest {
             expandLast(engine, levels);
             engine.forget();
             assertFalse(expandLast(engine, levels).isPresent());
+        }
+    }
+
+    @Test
+    void aVariableThatChangesItsShapeRestartsTheSearchOnce() {
+        String spec = """
+                ---- MODULE Spec ----
+                VARIABLE x
+                Init == x = {1}
+                Next == x' = "none"
+                ====
+                """;
+        try (BlockEngine engine = BlockEngine.open(source(spec, ""))) {
+            List<Chunk> levels = new ArrayList<>();
+            engine.begin(Set.of(), 100, levels::add);
+            Set<String> facts = Set.of(assertThrows(BlockEngine.Restart.class, () -> expandLast(engine, levels))
+                    .getMessage());
+
+            levels.clear();
+            engine.begin(facts, 100, levels::add);
+            assertFalse(expandLast(engine, facts, levels).isPresent());
+            assertEquals(BlockEngine.PRINT, levels.get(1).prints().length);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.checker.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.value.Value;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ModelFileTest {
     @TempDir
@@ -33,5 +36,22 @@ class ModelFileTest {
     @Test
     void aHugeNumberOfWorkersIsBadInput() {
         assertThrows(BadInputException.class, () -> read("\\* @workers 3000000000"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Hours = 12            | expected a TLC configuration, found "Hours = 12"
+            CONSTANT Hours = {12  | constant Hours:
+            """)
+    void textThatWeCannotParseIsRefusedUnlessItIsForPlainTlc(String text, String problem) {
+        String message = assertThrows(BadInputException.class, () -> read(text)).getMessage();
+        assertTrue(message.contains("small.cfg: " + problem), message);
+
+        Model plain = ModelFile.readPlain(
+                specs.resolve("clock/models/small.cfg"),
+                "clock",
+                specs.resolve("clock/Clock.tla"),
+                Expectation.VERIFIED);
+        assertEquals(Map.of(), plain.configuration().constants());
     }
 }
