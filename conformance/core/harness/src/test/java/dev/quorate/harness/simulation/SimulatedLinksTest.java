@@ -1,6 +1,7 @@
 package dev.quorate.harness.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -102,6 +103,16 @@ class SimulatedLinksTest {
         send(links, 0, 1, 1, ChannelRules.Opening.NOTHING);
         arrive();
         assertEquals(List.of(1), arrived);
+    }
+
+    @Test
+    void aRequestThatIsPassedOnMeetsPartitionsAndLossesToo() {
+        SimulatedLinks<Integer> links = datagrams(Profile.CALM.with(Setting.PARTIAL, 1));
+        links.part();
+        assertFalse(links.connects(0, 1));
+        links.heal();
+        assertTrue(links.connects(0, 1));
+        assertFalse(datagrams(Profile.CALM.with(Setting.LOSS, 1)).connects(0, 1));
     }
 
     private void send(SimulatedLinks<Integer> links, int from, int to, int message, ChannelRules.Opening opening) {
