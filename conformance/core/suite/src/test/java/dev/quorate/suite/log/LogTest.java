@@ -23,6 +23,7 @@ import dev.quorate.raft.Raft;
 import dev.quorate.suite.raft.RaftBinding;
 import dev.quorate.suite.raft.RandomWalk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,6 +129,15 @@ class LogTest {
         String message = assertThrows(
                         BadInputException.class, () -> LogWriter.open(new RaftBinding(), RandomWalk.nodes(2), file))
                 .getMessage();
+        assertTrue(message.startsWith(file + ": cannot write the log"), message);
+    }
+
+    @Test
+    void aLogThatCannotBeClosedIsNamed() throws IOException {
+        Path file = folder.resolve("a.ndjson");
+        LogWriter<Node, Event, Message> log = LogWriter.open(new RaftBinding(), RandomWalk.nodes(2), file);
+        Files.createDirectories(file.resolve("in the way"));
+        String message = assertThrows(UncheckedIOException.class, log::close).getMessage();
         assertTrue(message.startsWith(file + ": cannot write the log"), message);
     }
 

@@ -289,6 +289,39 @@ class ValidationTest {
     }
 
     @Test
+    void aLogThatLeavesTooManyStatesPossibleIsUndecided() throws IOException {
+        Validation validation =
+                validateWithHiddenChoice(RandomWalk.write(folder.resolve("a.ndjson"), 42, 50, 100), 10_001);
+
+        assertEquals(Status.UNDECIDED, validation.status());
+        String story = String.join("\n", validation.story());
+        assertTrue(
+                story.matches(".*a.ndjson:2: more than 10.000 states .* most in committed, which has 10.001 .*"),
+                story);
+    }
+
+    @Test
+    void aWrongLineIsComparedWithTheClosestOfThePossibleStates() throws IOException {
+        Path log = RandomWalk.write(folder.resolve("a.ndjson"), 42, 50, 100);
+        edited(log, 3, text -> text.replaceFirst("\"currentTerm\":\\d+", "\"currentTerm\":77"));
+
+        assertUnexplained(validateWithHiddenChoice(log, 3), 3, "leave 3 states possible", ", the log 77");
+    }
+
+    /** The spec chooses a number that the log does not show. Only after a 2 does it allow any event. */
+    private Validation validateWithHiddenChoice(Path log, int choices) throws IOException {
+        Files.copy(Path.of(TRACE_RAFT + ".cfg"), folder.resolve("TraceRaft.cfg"));
+        Files.writeString(
+                folder.resolve("TraceRaft.tla"),
+                Files.readString(Path.of(TRACE_RAFT + ".tla"))
+                        .replace("{}\n    /\\ UNCHANGED committed", "{} /\\ committed' \\in 1.." + choices)
+                        .replace("UNCHANGED committed", "committed = 2 /\\ UNCHANGED committed"));
+        List<Path> library =
+                Stream.concat(Stream.of(folder), library().stream()).toList();
+        return Validation.of("raft", List.of(log), library, TlcOptions.DEFAULT, text -> {});
+    }
+
+    @Test
     void plainTlcGivesTheSameVerdict() throws IOException, InterruptedException {
         Path log =
                 Files.copy(Repository.ROOT.resolve("traces/raft/logs/five-nodes.ndjson"), folder.resolve("a.ndjson"));
