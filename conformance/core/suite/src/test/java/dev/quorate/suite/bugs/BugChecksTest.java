@@ -33,6 +33,7 @@ class BugChecksTest {
         "basic-paxos/forgotten-promise, simulate",
         "basic-paxos/forgotten-promise, validate",
         "basic-paxos/stale-promise, histories",
+        "sessions/repeated-request, histories",
         "zab-complete/delivery-before-quorum, walk"
     })
     void aDeletedResultIsRecordedAgain(String name, String layer) throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.simulation.ReadMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Tests the output and exit status of commands. Bad input must give one message, and leave no files behind. */
 class CommandLineTest {
@@ -50,6 +52,14 @@ class CommandLineTest {
     void writeSpec() throws IOException {
         Files.createDirectories(folder.resolve("specs/counter/models"));
         Files.writeString(folder.resolve("specs/counter/Counter.tla"), SPEC);
+    }
+
+    /** The script {@code quorate} hides a failure of this run. Checks would only start more slowly. */
+    @Tag("long")
+    @Test
+    void theTrainingRunSucceeds(@TempDir Path empty) throws IOException {
+        Run.of(Run.inNewJvm(TrainingRun.class, empty.resolve("training").toString()))
+                .assertEnds(0, "Lock");
     }
 
     @Test
@@ -96,6 +106,20 @@ class CommandLineTest {
         assertEnds(2, check(MODEL), "large.CFG would not be checked");
         Files.writeString(models.resolve("Traces.cfg"), MODEL.replace("@expect verified", ""));
         assertEnds(2, check(MODEL), "missing tag @expect");
+    }
+
+    @Test
+    void aBugOfQuorateIsNoVerdictAndAsksForAReport() {
+        Runnable buggy = () -> {
+            throw new IllegalStateException("a bug");
+        };
+        Run run = Run.of(
+                arguments -> Quorate.commandLine(List.of("check"))
+                        .addSubcommand("buggy", CommandSpec.wrapWithoutInspection(buggy))
+                        .execute(arguments),
+                "buggy");
+        assertEquals(Status.UNDECIDED.exitStatus(), run.status());
+        assertTrue(run.text().matches("(?s)quorate: internal error; please report .*: a bug\\s+at .*"), run.text());
     }
 
     @Test

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -36,6 +39,27 @@ public record Run(int status, String text) {
             System.setOut(out);
             System.setErr(err);
         }
+    }
+
+    /** Prepares a JVM with the class path of this one, for a program that exits, reads variables, or does not end. */
+    public static ProcessBuilder inNewJvm(Class<?> main, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dquorate.home=" + Repository.ROOT.toAbsolutePath(),
+                "-cp",
+                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).redirectErrorStream(true);
+    }
+
+    /** Runs a process to its end. */
+    public static Run of(ProcessBuilder program) throws IOException {
+        Process process = program.start();
+        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Run(process.onExit().join().exitValue(), text);
     }
 
     public void assertEnds(int expected, String... messages) {

@@ -1,6 +1,7 @@
 package dev.quorate.suite.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.AtomicFile;
@@ -243,6 +244,21 @@ class WrongVerdictsTest {
         Run.of("check", "dns-cache/forget-time", "--write-traces", "--home", folder.toString())
                 .assertEnds(1, "is kept");
         assertEquals(followed, Files.readString(folder.resolve(name)));
+    }
+
+    @Tag("long")
+    @Test
+    void aModelThatMissesItsViolationGetsNoTrace() {
+        SpecSandbox home = new SpecSandbox(folder);
+        home.module("specs/raft/S", "VARIABLE x\nInit == x = 0\nNext == x' = x\nZero == x = 0");
+        home.write("specs/raft/models/wrong.cfg", """
+                \\* @module S
+                \\* @expect violates Zero
+                INIT Init NEXT Next INVARIANT Zero
+                """);
+        Run.of("check", "raft/wrong", "--write-traces", "--home", folder.toString())
+                .assertEnds(1, "raft/wrong: expected ", "; found VERIFIED");
+        assertFalse(Files.exists(folder.resolve("traces")));
     }
 
     @Tag("long")
