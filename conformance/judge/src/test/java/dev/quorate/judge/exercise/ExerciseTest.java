@@ -9,14 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.judge.exercise.Variant.Mistake;
 import dev.quorate.suite.cli.Quorate;
 import dev.quorate.suite.cli.Run;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +69,30 @@ class ExerciseTest {
         // A slow machine also prints its progress.
         String result = run.text().replaceAll("(?m)^  1 elections .*\n", "");
         assertTrue(page.contains(result.replace(folder.toString(), "my-raft").indent(4)), run.text());
+    }
+
+    @Test
+    void aWatchedFileIsJudgedAgainWhenItIsSaved(@TempDir Path output) throws IOException {
+        Path file = Files.writeString(folder.resolve("MyRaft.java"), "class MyRaft { First a; }");
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        Path log = output.resolve("printed.txt");
+        Process watch = Run.inNewJvm(Quorate.class, "exercise", "--watch", folder.toString())
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            awaitText(watch, log, "First");
+            AtomicFile.write(file, "class MyRaft { Second a; }");
+            awaitText(watch, log, "Second");
+        } finally {
+            watch.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static void awaitText(Process process, Path log, String text) {
+        Await.within(
+                Duration.ofMinutes(5),
+                () -> !process.isAlive() || ModelFile.readText(log).contains(text));
+        assertTrue(process.isAlive() && ModelFile.readText(log).contains(text), () -> ModelFile.readText(log));
     }
 
     @Test
