@@ -26,8 +26,12 @@ final class Refusals {
     private final Shrinker replay;
 
     Refusals(Run.Setting setting) {
+        this(setting, new Shrinker(setting));
+    }
+
+    Refusals(Run.Setting setting, Shrinker replay) {
         this.setting = setting;
-        replay = new Shrinker(setting);
+        this.replay = replay;
     }
 
     /**

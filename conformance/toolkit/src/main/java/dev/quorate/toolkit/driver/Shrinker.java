@@ -12,10 +12,15 @@ final class Shrinker {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final Run.Setting setting;
-    private final long end = System.nanoTime() + LIMIT.toNanos();
+    private final long end;
 
     Shrinker(Run.Setting setting) {
+        this(setting, LIMIT);
+    }
+
+    Shrinker(Run.Setting setting, Duration limit) {
         this.setting = setting;
+        end = System.nanoTime() + limit.toNanos();
     }
 
     /** Whether there is no time left for a shorter way. */

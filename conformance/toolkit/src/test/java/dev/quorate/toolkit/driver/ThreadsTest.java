@@ -95,6 +95,38 @@ class ThreadsTest {
         assertHas("| Thread 2", error);
     }
 
+    /** Takes two locks in both orders. */
+    static final class Deadlocking extends Queue {
+        private final Object head = new Object();
+        private final Object tail = new Object();
+
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // It has locks of its own.
+        void put(int item) {
+            synchronized (tail) {
+                synchronized (head) {
+                    super.put(item);
+                }
+            }
+        }
+
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // It has locks of its own.
+        void take() {
+            synchronized (head) {
+                synchronized (tail) {
+                    super.take();
+                }
+            }
+        }
+    }
+
+    @Test
+    void aDeadlockIsReportedInLinchecksWords() throws IOException {
+        assertHas(
+                "when two threads call it: The execution has hung", failure(queue().underThreads(), Deadlocking::new));
+    }
+
     private static final String DOOR = """
             VARIABLE inside
             Init == inside = {}
