@@ -101,7 +101,8 @@ record Endurance(QuorateProgram program, int entries) implements Contender.Scena
         return (System.nanoTime() - start) / 1e9;
     }
 
-    private static double recoverAll(Processes servers) throws IOException {
+    /** The seconds until the servers answer again after all were killed. */
+    static double recoverAll(Processes servers) throws IOException {
         try (EtcdClient client = EtcdClient.open(servers.endpoints(), Optional.empty(), TIMEOUT)) {
             EtcdClient.await(client.put(KEY, "last"));
         }

@@ -2,6 +2,7 @@ package dev.quorate.conformance.server.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.conformance.server.bench.Workload.Place;
@@ -63,6 +64,19 @@ class ContendersTest {
                 Stream.of("zookeeper", "jraft", "unreplicated (etcd protocol)")
                         .map(name -> named(name).servesAtFollowers())
                         .toList());
+    }
+
+    /** Only its name ties the class to this module, so the compiler would not notice a change. */
+    @Test
+    void aServerOfJraftIsAClassThatExistsAndIsToldItsPeers() throws IOException {
+        LocalServer server = LocalServer.onFreePorts(1, folder).get(0);
+        List<String> command = named("jraft").program().get().command(server, List.of(7101, 7102));
+        int main = command.indexOf("-cp") + 2;
+        Path sources = Repository.ROOT.resolve("conformance/server/peers/jraft/src/main/java");
+        assertTrue(Files.exists(sources.resolve(command.get(main).replace('.', '/') + ".java")), command::toString);
+        assertEquals(
+                List.of("127.0.0.1:" + server.peerPort(), "127.0.0.1:7101,127.0.0.1:7102"),
+                command.subList(main + 2, main + 4));
     }
 
     private Processes start(String name) throws IOException {
