@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("long")
+@Tag("full")
 class SubmittedTest {
     /** Nothing listens on these ports, so the message tells which master was tried. */
     @ParameterizedTest

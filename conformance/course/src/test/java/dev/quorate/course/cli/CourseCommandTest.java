@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("full")
 class CourseCommandTest {
     @Test
     void theFirstPageIsOpenedInTheUsersBrowser(@TempDir Path folder) throws IOException {
