@@ -1,7 +1,6 @@
 package dev.quorate.histories;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.TaggedValue;
@@ -31,7 +30,7 @@ final class Edn {
             return Datum.nil();
         } else if (value instanceof Keyword keyword) {
             return new Datum.Text(keyword.toString());
-        } else if (value instanceof Collection<?> list) {
+        } else if (value instanceof List<?> list) {
             List<Datum> items = new ArrayList<>();
             list.forEach(item -> items.add(datum(item)));
             return new Datum.Items(items);

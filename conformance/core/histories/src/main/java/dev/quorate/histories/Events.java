@@ -50,9 +50,8 @@ final class Events {
                                     + ", found a response to " + event.function);
                 });
         if (event.key.isPresent()
-                && builder.openKey(event.process)
-                        .filter(key -> !key.equals(event.key.get()))
-                        .isPresent()) {
+                && builder.openFunction(event.process).isPresent()
+                && !builder.openKey(event.process).equals(event.key)) {
             throw wrong(line, "expected a response with the key of its request, found " + shortened(event.key.get()));
         }
         builder.end(

@@ -14,12 +14,14 @@ import us.bpsm.edn.parser.Parser;
  * skipped. A line that starts like an event but does not parse is an error.
  */
 final class LogEvents {
-    // Old versions of Jepsen write "jepsen.util - 0", newer ones "jepsen worker 0 - jepsen.util 0".
-    private static final Pattern EVENT = Pattern.compile(
-            "\\bjepsen\\.util:?\\s+(?:-\\s+)?(\\d+)\\s+:(invoke|ok|fail|info)\\s+:(\\S+)(?:\\s+(.*\\S))?\\s*");
-    private static final Pattern BEGUN = Pattern.compile("\\bjepsen\\.util:?\\s+(?:-\\s+)?\\d+(?:\\s+:.*|\\s*)$");
+    // Old versions of Jepsen write "jepsen.util - 0", newer ones "jepsen worker 0 - jepsen.util 0" or "… jepsen.print
+    // 0".
+    private static final String LOGGER = "\\bjepsen\\.(?:util|print):?\\s+(?:-\\s+)?";
+    private static final Pattern EVENT =
+            Pattern.compile(LOGGER + "(\\d+)\\s+:(invoke|ok|fail|info)\\s+:(\\S+)(?:\\s+(.*\\S))?\\s*");
+    private static final Pattern BEGUN = Pattern.compile(LOGGER + "\\d+(?:\\s+:.*|\\s*)$");
     private static final Pattern OTHER_PROCESS =
-            Pattern.compile("\\bjepsen\\.util:?\\s+(?:-\\s+)?:\\S+\\s+:(?:invoke|ok|fail|info)\\b(?:\\s+:(\\S+))?(.*)");
+            Pattern.compile(LOGGER + ":\\S+\\s+:(?:invoke|ok|fail|info)\\b(?:\\s+:(\\S+))?(.*)");
     private static final String PREFIX = "INFO  jepsen.util - ";
 
     private final BufferedReader reader;
@@ -37,7 +39,7 @@ final class LogEvents {
         while (line != null) {
             String next = reader.readLine();
             number++;
-            if (!line.contains("jepsen.util")) {
+            if (!line.contains("jepsen.util") && !line.contains("jepsen.print")) {
                 // Jepsen writes no line this short, so it must be a log line that was cut off.
                 if (next == null && !line.isEmpty() && PREFIX.startsWith(line)) {
                     throw torn(number, line);

@@ -24,6 +24,9 @@ final class Objects {
             throw new InvalidHistoryException(history.name() + ": the history has no operations");
         }
         boolean keysInValues = operations.stream().allMatch(Objects::mayBeKeyed);
+        // Otherwise, a read whose key was forgotten would go to an object of its own, and could return old values.
+        boolean needsKeys = model.needsKeys()
+                || operations.stream().anyMatch(each -> each.key().isPresent());
         Map<Optional<Datum>, List<RecordedOperation>> objects = new LinkedHashMap<>();
         for (RecordedOperation written : operations) {
             if (!model.functions().contains(written.function())) {
@@ -37,7 +40,7 @@ final class Objects {
                                 + written.function());
             }
             RecordedOperation operation = keysInValues ? keyed(history, written) : written;
-            if (model.needsKeys() && operation.key().isEmpty()) {
+            if (needsKeys && operation.key().isEmpty()) {
                 throw wrong(
                         history,
                         operation.invokedLine(),

@@ -61,6 +61,8 @@ class HistoryReaderTest {
                 operations.stream().map(RecordedOperation::lines).toList());
         assertEquals(operations, read(LOG).operations());
         assertEquals(operations, read(JSON).operations());
+        assertEquals(
+                operations, read(LOG.replace("jepsen.util", "jepsen.print")).operations());
         assertEquals(operations, read(LOG.replace(":read  nil", ":read")).operations());
         assertEquals("start", read(LOG).faults().get(0).function());
     }
@@ -175,6 +177,24 @@ class HistoryReaderTest {
         assertRefused("{\"process\":0,\"type\":\"invoke\",\"f\":\"put\"}", "expected a field \"value\"");
         assertRefused(
                 call + call.replace("invoke", "ok").replace("key 1", "key 2"), "h:2: expected a response with the key");
+    }
+
+    @Test
+    void aForgottenKeyIsRejected() {
+        assertRefused(
+                READ + "\n" + READ.replace("invoke\"", "ok\",\"key\":\"x\",\"value\":null"),
+                "h:2: expected a response with the key of its request");
+        History mixed = read("""
+                {:process 0, :type :invoke, :f :write, :key "x", :value 1}
+                {:process 1, :type :invoke, :f :read}
+                """);
+        assertRefused(mixed, new RegisterModel(true, Datum.nil()), "h:2: expected a key");
+    }
+
+    /** As lists, two equal sets could differ. */
+    @Test
+    void aSetIsNoValue() {
+        assertRefused("{:process 0, :type :invoke, :f :write, :value #{1 17}}", "h:1: :value: expected nil");
     }
 
     @Test
