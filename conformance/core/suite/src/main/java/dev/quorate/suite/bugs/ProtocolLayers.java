@@ -125,9 +125,10 @@ public final class ProtocolLayers {
             case CONFORM -> conform(bug, model(known.where()));
             case WALK ->
                 walk(bug, Long.parseLong(known.where().replace(WALK, ""))).or(() -> walk(bug));
-            case SIMULATE -> simulate(bug, simulation);
-            case VALIDATE -> validate(bug, simulation);
-            case HISTORIES -> history(bug, simulation);
+            // Any change of a protocol or its timers moves the runs.
+            case SIMULATE -> simulate(bug, simulation).or(() -> simulate(bug));
+            case VALIDATE -> validate(bug, simulation).or(() -> validate(bug));
+            case HISTORIES -> history(bug, simulation).or(() -> histories(bug));
         };
     }
 
