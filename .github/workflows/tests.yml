@@ -32,6 +32,8 @@ jobs:
           cache: maven
       - run: env -u CI ./quorate verify
       - run: env -u CI mvn -B verify
+      # What Lincheck sees depends on the JDK.
+      - run: env -u CI mvn -B verify -Plong -pl :quorate-toolkit -am -Dtest=ThreadsTest -Dsurefire.failIfNoSpecifiedTests=false
 
   # Its bash is from 2007, and its tools are BSD's.
   macos:

@@ -44,6 +44,13 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The last option is for Spec.underThreads(). -->
+          <argLine>${surefire.jvm} -Duser.language=en -Duser.country=US -Djdk.reflect.useNativeAccessorOnly=true</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- `java -jar quorate-toolkit.jar init` writes a first project. -->
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

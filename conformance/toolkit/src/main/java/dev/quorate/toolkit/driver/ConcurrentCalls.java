@@ -11,6 +11,7 @@ import java.io.Serial;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -152,6 +153,10 @@ final class ConcurrentCalls {
      * @throws Divergence if the code fails even without a second thread
      */
     String check() {
+        if (Runtime.version().feature() > 17 && !isReflectionNative()) {
+            throw new BadInputException("underThreads() would miss races: start this JVM with"
+                    + " -Djdk.reflect.useNativeAccessorOnly=true, for example in Surefire's argLine");
+        }
         // Otherwise, it warns about each record that it cannot look into.
         System.getProperties().putIfAbsent("lincheck.logLevel", "ERROR");
         synchronized (ConcurrentCalls.class) {
@@ -166,6 +171,20 @@ final class ConcurrentCalls {
             }
         }
         return covered();
+    }
+
+    /**
+     * Since Java 18, reflection goes through method handles (JEP 416), and Lincheck does not watch all that they call. The
+     * JVM reads its option only at the start, and may drop it one day. So this looks at a real call.
+     */
+    private static boolean isReflectionNative() {
+        try {
+            return Arrays.stream(Throwable.class.getConstructor().newInstance().getStackTrace())
+                    .anyMatch(frame ->
+                            frame.isNativeMethod() && frame.getMethodName().equals("newInstance0"));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void callLincheck(Pass pass) {

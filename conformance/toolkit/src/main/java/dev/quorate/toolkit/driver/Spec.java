@@ -176,6 +176,7 @@ public final class Spec {
      * 1,000 pairs and about 10,000 interleavings, and prints what it has covered.
      *
      * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck} to the test dependencies.
+     * After Java 17, start the JVM with {@code -Djdk.reflect.useNativeAccessorOnly=true}.
      */
     public Spec underThreads() {
         return with(copy -> copy.usesThreads = true);

@@ -95,6 +95,29 @@ class ThreadsTest {
         assertHas("| Thread 2", error);
     }
 
+    static final class UnlockedCounter {
+        record State(int x) {}
+
+        int x;
+
+        void inc() {
+            if (x < 3) {
+                x++;
+            }
+        }
+
+        State state() {
+            return new State(x);
+        }
+    }
+
+    /** After Java 17, Lincheck sees such a method only with an option of the JVM. */
+    @Test
+    void aRaceInAMethodWithoutParametersIsFound() {
+        Spec counter = spec(folder, "VARIABLE x\nInit == x = 0\nInc == x < 3 /\\ x' = x + 1\nNext == Inc\n");
+        assertHas("when two threads call it", failure(counter.underThreads(), UnlockedCounter::new));
+    }
+
     /** Takes two locks in both orders. */
     static final class Deadlocking extends Queue {
         private final Object head = new Object();
