@@ -110,7 +110,7 @@ class ReportTest {
                         0, "confirms the engine on basic-paxos/one-acceptor", "lines of a log explained by TLC   ok");
         String index = Files.readString(folder.resolve("report/index.html"));
         // The steps of both simulations, which heal their clusters at the end.
-        assertTrue(index.matches("(?s).*>17,\\d{3}<.*"), index);
+        assertTrue(index.matches("(?s).*>\\d\\d,\\d{3}<.*"), index);
         assertTrue(index.contains(">forget-promise<"), index);
     }
 

@@ -19,6 +19,8 @@ import org.jetbrains.lincheck.LincheckAssertionError;
  * needs Java 17: it misses races on newer versions.
  */
 public final class MailboxRaces {
+    static final boolean WORKS = Runtime.version().feature() == 17;
+
     private static final int INTERLEAVINGS = 500;
 
     private MailboxRaces() {}

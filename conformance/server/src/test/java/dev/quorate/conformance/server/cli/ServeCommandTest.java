@@ -183,7 +183,6 @@ class ServeCommandTest {
                 "serve",
                 "--local=1",
                 "--name=mine",
-                "--quota=10MB",
                 "--data=" + folder.resolve("data"),
                 "--port=" + ports.get(0),
                 "--etcd=" + ports.get(1),
