@@ -33,7 +33,7 @@ jobs:
       - run: env -u CI ./quorate verify
       - run: env -u CI mvn -B verify
       # What Lincheck sees depends on the JDK.
-      - run: env -u CI mvn -B verify -Plong -pl :quorate-toolkit -am -Dtest=ThreadsTest -Dsurefire.failIfNoSpecifiedTests=false
+      - run: env -u CI mvn -B verify -Plong -pl :quorate-toolkit -am -Dalone -Dtest=ThreadsTest -Dsurefire.failIfNoSpecifiedTests=false
 
   # Its bash is from 2007, and its tools are BSD's.
   macos:
