@@ -289,6 +289,7 @@ public final class Server implements AutoCloseable {
         // After the replica, which tells the port what it applies.
         zookeeper.ifPresent(ClientPort::close);
         etcd.ifPresent(EtcdPort::close);
+        parts.stopChanges();
         measuring.shutdown();
         diskThread.shutdown();
         background.shutdown();

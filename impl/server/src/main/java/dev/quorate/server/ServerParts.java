@@ -2,6 +2,7 @@ package dev.quorate.server;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.admin.Addresses;
@@ -45,6 +46,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -60,6 +63,8 @@ public final class ServerParts {
 
     final ServerConfig config;
     private final Host host;
+    private final ExecutorService changes = Executors.newCachedThreadPool(
+            new ThreadFactoryBuilder().setDaemon(true).setNameFormat("members").build());
     private final ClusterQuota quota;
     final AppliedState<?, ?> machine;
 
@@ -325,14 +330,14 @@ public final class ServerParts {
         return port;
     }
 
+    /** Interrupts the changes of the members that clients have asked for. Without this server, they might wait a minute. */
+    void stopChanges() {
+        changes.shutdownNow();
+    }
+
     ServerView view() {
         return new ClusterView(
-                config,
-                membership,
-                participant,
-                addresses,
-                host.background(),
-                new Semaphore(ClusterView.MAX_OPERATIONS));
+                config, membership, participant, addresses, changes, new Semaphore(ClusterView.MAX_OPERATIONS));
     }
 
     static String version() {

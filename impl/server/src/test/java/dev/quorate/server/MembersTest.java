@@ -1,10 +1,12 @@
 package dev.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Throwables;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.Connector;
@@ -170,6 +172,32 @@ class MembersTest {
 
             String why = assertThrows(CompletionException.class, adding::join).getMessage();
             assertTrue(why.contains("was removed meanwhile"), why);
+        }
+    }
+
+    /** A new server cannot join while another one is down. Three of five still have a leader, so the change would wait. */
+    @Tag("long")
+    @Test
+    void aServerThatStopsEndsItsChange() throws IOException {
+        try (TestCluster cluster = TestCluster.of(5, folder)) {
+            NodeId asked = cluster.other(cluster.leader());
+            Server server = cluster.server(asked);
+            NodeId six = new NodeId("6");
+            cluster.stop(cluster.server(cluster.leader()).connected().stream()
+                    .filter(id -> !id.equals(asked))
+                    .findFirst()
+                    .orElseThrow());
+            cluster.move(six);
+            cluster.start(six);
+            Membership leader = cluster.server(cluster.leader()).parts.membership();
+            Await.until("it asks to be added", () -> leader.applicants().containsKey(six));
+            CompletableFuture<?> adding = server.parts.view().change(Set.of("6"), Set.of());
+            Await.until("it is admitted", () -> leader.roster().present().containsKey(six));
+
+            cluster.stop(asked);
+
+            Throwable why = assertThrows(CompletionException.class, adding::join);
+            assertInstanceOf(InterruptedException.class, Throwables.getRootCause(why));
         }
     }
 
