@@ -264,9 +264,20 @@ class ReconfigTest {
             client.addAuthInfo("digest", "super:test".getBytes(StandardCharsets.UTF_8));
             client.create("/kept", new byte[] {1}, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             assertThrows(KeeperException.UnimplementedException.class, () -> reconfigure(client, null, "3", null));
-            servers.remove(3).close();
-            Files.move(folder.resolve("data-3"), folder.resolve("lost"));
-            start(3, 3, "zab");
+        }
+        servers.remove(3).close();
+        Files.move(folder.resolve("data-3"), folder.resolve("lost"));
+        start(3, 3, "zab");
+        // Server 3 may have led. A server sends its clients away during an election of more than two seconds.
+        Await.until(
+                "another one leads",
+                () -> servers.get(1)
+                        .status()
+                        .leader()
+                        .filter(leader -> !leader.equals(new NodeId("3")))
+                        .isPresent());
+        try (ZooKeeperAdmin client = connect(1)) {
+            client.addAuthInfo("digest", "super:test".getBytes(StandardCharsets.UTF_8));
             reconfigure(client, line(3), null, null);
         }
         try (ZooKeeperAdmin client = connect(3)) {
