@@ -47,6 +47,7 @@ public final class HistoryReader {
     }
 
     private static History read(BufferedReader reader, String name, Optional<Format> given) throws IOException {
+        skipByteOrderMark(reader);
         String beginning = beginning(reader);
         if (beginning.isBlank()) {
             throw new InvalidHistoryException(name + ": expected a history, found an empty file");
@@ -65,6 +66,14 @@ public final class HistoryReader {
             }
         }
         return events.history();
+    }
+
+    /** Some editors and shells on Windows begin a file with one. */
+    private static void skipByteOrderMark(Reader reader) throws IOException {
+        reader.mark(1);
+        if (reader.read() != '\uFEFF') {
+            reader.reset();
+        }
     }
 
     private static String beginning(Reader reader) throws IOException {

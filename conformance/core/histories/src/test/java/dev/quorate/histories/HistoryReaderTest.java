@@ -68,6 +68,13 @@ class HistoryReaderTest {
     }
 
     @Test
+    void aByteOrderMarkIsSkipped() {
+        for (String text : List.of(EDN, LOG, JSON)) {
+            assertEquals(read(text), read("\uFEFF" + text));
+        }
+    }
+
+    @Test
     void aVectorOfEventsIsRead() {
         String vector = "[" + EDN.substring(EDN.indexOf('\n')) + "]\n";
         assertEquals(3, read(vector).operations().size());
