@@ -19,6 +19,7 @@ import dev.quorate.histories.InvalidHistoryException;
 import dev.quorate.histories.Models;
 import dev.quorate.histories.ObjectModel;
 import dev.quorate.histories.ObjectReport;
+import dev.quorate.histories.Outcome;
 import dev.quorate.histories.SearchLimits;
 import dev.quorate.histories.Verdict;
 import dev.quorate.suite.report.ResultOf;
@@ -216,6 +217,10 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
         }
         if (wrong.size() > OBJECTS_SHOWN) {
             notes.add("and %,d more objects".formatted(wrong.size() - OBJECTS_SHOWN));
+        }
+        if (report.verdict() == Verdict.YES
+                && report.history().operations().stream().noneMatch(each -> each.outcome() == Outcome.OK)) {
+            notes.add("warning: no operation has succeeded, so this history says little about the service");
         }
         if (html != null) {
             AtomicFile.write(html, HistoryPage.of(report));

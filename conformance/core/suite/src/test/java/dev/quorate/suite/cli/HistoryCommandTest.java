@@ -1,6 +1,7 @@
 package dev.quorate.suite.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -51,6 +52,14 @@ class HistoryCommandTest {
     }
 
     @Test
+    void aHistoryWithoutASuccessPassesWithAWarning() throws IOException {
+        String warning = "no operation has succeeded";
+        Path failed = Files.writeString(folder.resolve("failed.jsonl"), RIGHT.replace("\"ok\"", "\"fail\""));
+        assertEnds(0, run(failed.toString()), warning);
+        assertFalse(run(right.toString()).text().contains(warning));
+    }
+
+    @Test
     void aStaleReadIsReportedAndSaved() throws IOException {
         Path json = folder.resolve("report.json");
         Run run = run(
@@ -66,6 +75,13 @@ class HistoryCommandTest {
         Path small = folder.resolve("saved/stale.jsonl.part.jsonl");
         assertTrue(Files.exists(small), run.text());
         assertEnds(1, run(small.toString()), "1 not");
+    }
+
+    @Test
+    void aKeyCannotLeadOutOfTheFolderToSaveTo() throws IOException {
+        Files.writeString(stale, STALE.replace("\"f\":", "\"key\":\"../a\",\"f\":"));
+        assertEnds(1, run("--save", folder.resolve("saved").toString(), stale.toString()), "1 not");
+        assertTrue(Files.exists(folder.resolve("saved/stale.jsonl-..a.part.jsonl")));
     }
 
     @Test
