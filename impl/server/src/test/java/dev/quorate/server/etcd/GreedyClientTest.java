@@ -19,6 +19,7 @@ import dev.quorate.forwarding.Decision;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.grpc.StubCall;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ReplicatedService;
@@ -82,27 +83,14 @@ class GreedyClientTest {
     }
 
     /** A call whose connection is so busy that its turn never comes. */
-    private record NotingCall(Object connection, int number, Consumer<Object> answered) implements Call {
+    private record NotingCall(Object connection, int number, Consumer<Object> answered) implements StubCall {
         @Override
         public void send(MessageLite message) {
             answered.accept(connection);
         }
 
         @Override
-        public void end() {}
-
-        @Override
         public void attemptInTurn(Runnable step) {}
-
-        @Override
-        public void fail(StatusException why) {
-            throw new AssertionError(why);
-        }
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
     }
 
     @Test
@@ -118,21 +106,10 @@ class GreedyClientTest {
         assertEquals(List.of("greedy", "other", "greedy", "greedy"), answered);
     }
 
-    private record SmallCall(long maxAnswerBytes, List<StatusException> failures) implements Call {
-        @Override
-        public void send(MessageLite message) {}
-
-        @Override
-        public void end() {}
-
+    private record SmallCall(long maxAnswerBytes, List<StatusException> failures) implements StubCall {
         @Override
         public void fail(StatusException why) {
             failures.add(why);
-        }
-
-        @Override
-        public boolean isReady() {
-            return true;
         }
     }
 

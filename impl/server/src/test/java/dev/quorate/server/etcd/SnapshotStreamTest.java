@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
-import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.grpc.StubCall;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ReplicatedService;
@@ -72,7 +71,7 @@ class SnapshotStreamTest {
     }
 
     /** A client that does not read until it is asked for the outcome. */
-    private final class Client implements Call {
+    private final class Client implements StubCall {
         private final CompletableFuture<String> end = new CompletableFuture<>();
         private final Receiver<Message> receiver = methods.begin("etcdserverpb.Maintenance/Snapshot", this);
         private boolean isReady;
@@ -90,9 +89,6 @@ class SnapshotStreamTest {
         }
 
         @Override
-        public void send(MessageLite message) {}
-
-        @Override
         public void end() {
             receiver.closed();
             end.complete(COMPLETE);
@@ -107,15 +103,6 @@ class SnapshotStreamTest {
         @Override
         public boolean isReady() {
             return isReady;
-        }
-
-        @Override
-        public void attempt(Runnable step) {
-            try {
-                step.run();
-            } catch (StatusException e) {
-                fail(e);
-            }
         }
     }
 

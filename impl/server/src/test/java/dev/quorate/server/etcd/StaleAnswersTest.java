@@ -16,6 +16,7 @@ import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.grpc.StubCall;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ReplicatedService;
@@ -82,7 +83,7 @@ class StaleAnswersTest {
         }
     }
 
-    private record NotingCall(String path, Set<String> answered, List<MessageLite> sent) implements Call {
+    private record NotingCall(String path, Set<String> answered, List<MessageLite> sent) implements StubCall {
         @Override
         public void send(MessageLite message) {
             answered.add(path.substring(path.indexOf('/') + 1));
@@ -90,15 +91,7 @@ class StaleAnswersTest {
         }
 
         @Override
-        public void end() {}
-
-        @Override
         public void fail(StatusException why) {}
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
     }
 
     @BeforeEach
@@ -144,18 +137,10 @@ class StaleAnswersTest {
         assertEquals("a/1", ((LeaderResponse) heard.get(0)).getKv().getKey().toStringUtf8());
     }
 
-    private record SlowCall(AtomicBoolean reading, List<MessageLite> heard) implements Call {
+    private record SlowCall(AtomicBoolean reading, List<MessageLite> heard) implements StubCall {
         @Override
         public void send(MessageLite message) {
             heard.add(message);
-        }
-
-        @Override
-        public void end() {}
-
-        @Override
-        public void fail(StatusException why) {
-            throw new AssertionError(why);
         }
 
         @Override

@@ -13,8 +13,7 @@ import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
-import dev.quorate.server.grpc.Call;
-import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.grpc.StubCall;
 import dev.quorate.server.replica.HeapSize;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
@@ -74,7 +73,7 @@ class WatchHubTest {
     private final WatchStream stream = new WatchStream(hub, frontEnd, call);
     private State state = StateMachine.initial();
 
-    private final class SlowCall implements Call {
+    private final class SlowCall implements StubCall {
         private final List<WatchResponse> sent;
         private boolean isReady = true;
 
@@ -96,14 +95,6 @@ class WatchHubTest {
                     .ifPresent(last -> assertEquals(last, response.getHeader().getRevision()));
             sent.add(response);
             ticker.sleep(millisToSend, TimeUnit.MILLISECONDS);
-        }
-
-        @Override
-        public void end() {}
-
-        @Override
-        public void fail(StatusException why) {
-            throw new AssertionError(why);
         }
 
         @Override

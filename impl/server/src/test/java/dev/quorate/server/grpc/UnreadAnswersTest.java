@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.MessageLite;
 import dev.quorate.server.peers.RateLimitedLog;
 import io.grpc.Status.Code;
 import io.netty.channel.Channel;
@@ -56,21 +55,10 @@ class UnreadAnswersTest {
         assertTrue(modest.isOpen());
     }
 
-    private record NotingCall(List<StatusException> failures) implements Call {
-        @Override
-        public void send(MessageLite message) {}
-
-        @Override
-        public void end() {}
-
+    private record NotingCall(List<StatusException> failures) implements StubCall {
         @Override
         public void fail(StatusException why) {
             failures.add(why);
-        }
-
-        @Override
-        public boolean isReady() {
-            return true;
         }
     }
 
