@@ -148,6 +148,17 @@ class ReconfigTest {
                 .toString();
     }
 
+    /** A server sends its clients away during an election of more than two seconds. */
+    private void awaitLeaderOtherThan(int former, int asked) {
+        Await.until(
+                "another one leads",
+                () -> servers.get(asked)
+                        .status()
+                        .leader()
+                        .filter(leader -> !leader.equals(new NodeId(String.valueOf(former))))
+                        .isPresent());
+    }
+
     private static QuorumMaj parse(byte[] configuration) throws Exception {
         Properties lines = new Properties();
         lines.load(new ByteArrayInputStream(configuration));
@@ -182,8 +193,14 @@ class ReconfigTest {
             assertEquals(
                     4, four.lines().filter(line -> line.startsWith("server.")).count(), four);
             assertTrue(four.contains(line(4)), four);
-            String three = reconfigure(client, null, null, line(2) + "," + line(3) + "," + line(4));
-            assertFalse(three.contains("server.1="), three);
+            try {
+                String three = reconfigure(client, null, null, line(2) + "," + line(3) + "," + line(4));
+                assertFalse(three.contains("server.1="), three);
+            } catch (KeeperException.ConnectionLossException e) {
+                // Server 1 may have led.
+                awaitLeaderOtherThan(1, 4);
+            }
+            Await.until("server 1 knows", () -> servers.get(1).trouble().contains("was removed"));
         }
         servers.remove(1).close();
         try (ZooKeeperAdmin client = connect(4)) {
@@ -268,14 +285,8 @@ class ReconfigTest {
         servers.remove(3).close();
         Files.move(folder.resolve("data-3"), folder.resolve("lost"));
         start(3, 3, "zab");
-        // Server 3 may have led. A server sends its clients away during an election of more than two seconds.
-        Await.until(
-                "another one leads",
-                () -> servers.get(1)
-                        .status()
-                        .leader()
-                        .filter(leader -> !leader.equals(new NodeId("3")))
-                        .isPresent());
+        // Server 3 may have led.
+        awaitLeaderOtherThan(3, 1);
         try (ZooKeeperAdmin client = connect(1)) {
             client.addAuthInfo("digest", "super:test".getBytes(StandardCharsets.UTF_8));
             reconfigure(client, line(3), null, null);
