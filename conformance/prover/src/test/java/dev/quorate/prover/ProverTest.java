@@ -302,6 +302,20 @@ class ProverTest {
     }
 
     @Test
+    void aStepInBracketsIsTheActionOrLeavesOnlyItsSubscriptUnchanged() {
+        String vote = "Next == \\E n \\in Node, v \\in 1..2 : ";
+        assertProved(vote + "[Vote(n, v)]_<<vote, count>>");
+        String lowers = "[Vote(n, v) /\\ count' >= 0]_vote /\\ count' = count - 1";
+        assertEnds(Status.FAILED, "keeps Counted", prove(vote + lowers));
+    }
+
+    @Test
+    void theNameOfATheoremMeansItsStatementWhichIsNotTrusted() {
+        assertProved("Claim == TRUE THEOREM Named == count >= 0", "Safety == Named");
+        assertEnds(Status.FAILED, "implies", prove("Claim == TRUE THEOREM Named == count = 0", "Safety == Named"));
+    }
+
+    @Test
     void theConstantsOfTheModelAreNotAssumed() {
         assertUndecided("Claim == \\E n \\in Node : TRUE");
         assertUndecided("Claim == \\A a, b, c \\in Node : a = b \\/ b = c \\/ a = c");

@@ -97,6 +97,18 @@ class SpecTest {
     }
 
     @Test
+    void aWrongInitialStateIsFound() throws IOException {
+        class Wrong extends Register {
+            Wrong() {
+                x = 1;
+            }
+        }
+        SmallSpecs.assertHas(
+                "Wrong does not begin in an initial state of the spec",
+                SmallSpecs.failure(spec(REGISTER, FEW).choosingIn("choose"), Wrong::new));
+    }
+
+    @Test
     void aChoiceThatTheSpecDoesNotHaveIsFound() throws IOException {
         class Wrong extends Register {
             @Override

@@ -6,8 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.conformance.server.watches.etcd.Observation.Replied;
 import dev.quorate.conformance.server.watches.etcd.Observation.Reported;
+import dev.quorate.conformance.server.watches.etcd.Observation.Unanswered;
 import dev.quorate.etcd.Answer;
+import dev.quorate.etcd.Answer.Found;
+import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Request.Operation;
+import dev.quorate.etcd.Request.Put;
+import dev.quorate.etcd.Request.Range;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,6 +108,32 @@ class RecordedHistoryTest {
             }
         }
         assertTrue(stale > 5);
+    }
+
+    /** The revision is right, so only the replay can tell. */
+    @Test
+    void everyWrongCountOfAReadIsFound() {
+        int wrong = 0;
+        for (int i = 0; i < history.size(); i++) {
+            if (history.get(i) instanceof Replied reply && reply.answer() instanceof Found found) {
+                Answer other = new Found(found.revision(), found.keys(), found.count() + 1, found.more());
+                List<Observation> changed = new ArrayList<>(history);
+                changed.set(i, new Replied(reply.start(), reply.end(), reply.request(), reply.serializable(), other));
+                assertWrong(changed, reply);
+                wrong++;
+            }
+        }
+        assertTrue(wrong > 5);
+    }
+
+    @Test
+    void aWriteWithoutAReplyExplainsAReadOfItsValue() {
+        Observation write = new Unanswered(0, Put.of("a", "1"));
+        Answer found = new Found(2, List.of(new KeyValue("a", "1", 2, 2, 1, 0)), 1, false);
+        Observation read = new Replied(1, 2, Range.of(KeyRange.of("a")), false, found);
+        assertEquals(List.of(), HistoryChecker.check(List.of(write, read)));
+        assertWrong(List.of(read), read);
+        assertWrong(List.of(new Unanswered(3, Put.of("a", "1")), read), read);
     }
 
     /** The newest revision that a client had seen at this time. */
