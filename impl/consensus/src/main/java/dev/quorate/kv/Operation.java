@@ -8,11 +8,13 @@ import java.util.Optional;
  * for each, like the name of a {@link Command}.
  */
 public sealed interface Operation {
+    /** The only key that this operation reads or changes. */
     String key();
 
     /** Returns the value of the key. */
     record Get(String key) implements Operation {}
 
+    /** Sets the key, whatever value it had. */
     record Put(String key, String value) implements Operation {}
 
     /**

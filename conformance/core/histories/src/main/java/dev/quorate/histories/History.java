@@ -56,6 +56,7 @@ public record History(String name, List<RecordedOperation> operations, List<Faul
         private int events;
         private int line;
 
+        /** Begins an empty history. Messages call it {@code name}. */
         public Builder(String name) {
             this.name = name;
         }

@@ -2,7 +2,9 @@ package dev.quorate.histories;
 
 /** Whether a history passes the check. */
 public enum Verdict {
+    /** Some permitted order of the operations explains every answer. */
     YES,
+    /** No such order exists. */
     NO,
     /** A limit was reached before there was an answer. */
     UNKNOWN;

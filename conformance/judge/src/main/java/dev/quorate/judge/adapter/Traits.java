@@ -35,11 +35,17 @@ public record Traits(Delivery delivery, Set<Feature> features, List<Integer> siz
     public enum Feature {
         /** It reports what clients are told about their commands; see {@link Host#succeeded}. */
         REPLIES,
+        /** It has {@link Adapter#restart}. */
         RESTARTS,
+        /** It has {@link Adapter#read}. */
         READS,
+        /** It has {@link Adapter#leaseRead}. */
         LEASES,
+        /** It has {@link Adapter#snapshot}. */
         SNAPSHOTS,
+        /** It has {@link Adapter#transfer}. */
         TRANSFERS,
+        /** It has {@link Adapter#add} and {@link Adapter#remove}. */
         MEMBERSHIP,
         /** A minority that is deaf, mute, or cut off from some nodes does not disturb the others. That takes pre-votes and a quorum check. */
         SICK_MINORITY
@@ -90,10 +96,12 @@ public record Traits(Delivery delivery, Set<Feature> features, List<Integer> siz
         return new Traits(delivery, features, sizes, Set.of(differences));
     }
 
+    /** Whether the implementation differs from the paper in this way. */
     public boolean has(Design difference) {
         return design.contains(difference);
     }
 
+    /** Whether the implementation declares this feature. */
     public boolean has(Feature feature) {
         return features.contains(feature);
     }

@@ -6,8 +6,10 @@ import java.util.List;
 public interface Write {
     /** From {@link #index} on, the log consists of these entries. */
     interface OfEntries extends Write {
+        /** The index of the first entry. A log begins with index 1. */
         long index();
 
+        /** The entries, which replace all from {@link #index} on. */
         List<Entry> entries();
     }
 }

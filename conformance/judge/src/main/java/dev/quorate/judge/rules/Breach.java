@@ -19,6 +19,7 @@ public final class Breach extends RuntimeException {
         this.values = values;
     }
 
+    /** The rule that was broken. */
     public Rule rule() {
         return rule;
     }

@@ -40,11 +40,13 @@ public interface Monitor {
         return new TrustingMonitor(initial);
     }
 
+    /** A node has sent a message, whether or not it will arrive. */
     void sent(int from, int to, Summary message);
 
     /** A write while the node starts for the first time; see {@link Traits.Design#FIRST_ENTRIES}. */
     void storedAtStart(int node, Write write);
 
+    /** A node has reported a write to its disk. */
     void stored(int node, Write write);
 
     /** A node has reported all facts of a step. This only notes a breach, and may follow one that was thrown. */
@@ -68,5 +70,6 @@ public interface Monitor {
     /** All configurations that have been in force at any leader, oldest first. */
     List<Config> configs();
 
+    /** What a node has stored so far. */
     Stored storedAt(int node);
 }

@@ -31,6 +31,7 @@ public interface Rule {
     /** The name of the constant, such as {@code ONE_VOTE}. */
     String name();
 
+    /** What a breach of this rule means. */
     Kind kind();
 
     /** The rule in one sentence. */

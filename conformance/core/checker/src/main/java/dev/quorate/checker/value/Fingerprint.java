@@ -22,6 +22,7 @@ public final class Fingerprint {
 
     private Fingerprint() {}
 
+    /** The fingerprint of any value. The other methods compute it from parts, without a {@link Value}. */
     public static long of(Value value) {
         if (value instanceof Value.Int integer) {
             return ofInt(integer.value());
@@ -57,18 +58,22 @@ public final class Fingerprint {
         return ofFunction(sum);
     }
 
+    /** The fingerprint of an integer. */
     public static long ofInt(long value) {
         return mix(value ^ INT);
     }
 
+    /** The fingerprint of {@code TRUE} or {@code FALSE}. */
     public static long ofBool(boolean value) {
         return mix(value ? ~BOOL : BOOL);
     }
 
+    /** The fingerprint of a string. */
     public static long ofString(String value) {
         return ofText(value, STRING);
     }
 
+    /** The fingerprint of a model value. It differs from that of its name as a string. */
     public static long ofModelValue(String name) {
         return ofText(name, MODEL);
     }
@@ -96,6 +101,7 @@ public final class Fingerprint {
         return mix(mix(first) + 0x9E3779B97F4A7C15L + second * 0xD6E8FEB86659FD93L);
     }
 
+    /** Scrambles bits, so that similar inputs give unrelated results. No two inputs give the same one. */
     public static long mix(long bits) {
         long z = bits;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -157,30 +157,37 @@ public sealed interface Value {
         }
     }
 
+    /** An integer. */
     static Value of(long value) {
         return new Int(value);
     }
 
+    /** {@code TRUE} or {@code FALSE}. */
     static Value of(boolean value) {
         return new Bool(value);
     }
 
+    /** A string. */
     static Value of(String value) {
         return new Str(value);
     }
 
+    /** A model value, such as a node that a {@code .cfg} file names. It equals no string. */
     static Value model(String name) {
         return new ModelValue(name);
     }
 
+    /** A set. Equal elements count once. */
     static Value set(Collection<? extends Value> elements) {
         return new SetValue(new HashSet<>(elements));
     }
 
+    /** A sequence. The first element has the index 1. */
     static Value sequence(List<? extends Value> elements) {
         return new Seq(List.copyOf(elements));
     }
 
+    /** A record. As in TLA+, one without fields is the empty sequence. */
     static Value record(Map<String, ? extends Value> fields) {
         return fields.isEmpty() ? new Seq(List.of()) : new Rec(new TreeMap<>(fields));
     }

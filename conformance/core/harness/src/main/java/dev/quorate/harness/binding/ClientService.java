@@ -43,6 +43,7 @@ public sealed interface ClientService<S, E> {
     record Log<S, E>(
             Function<S, List<Command>> commands, Optional<LinearizableReads<S, E>> reads, Optional<Syncs<S>> syncs)
             implements ClientService<S, E> {
+        /** A log that offers neither linearizable reads nor syncs. */
         public Log(Function<S, List<Command>> commands) {
             this(commands, Optional.empty(), Optional.empty());
         }

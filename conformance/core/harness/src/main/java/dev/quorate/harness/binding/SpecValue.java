@@ -69,6 +69,7 @@ public record SpecValue(Value value) {
         return elements.map(SpecValue::new).toList();
     }
 
+    /** The elements of a field that is a sequence or a set. */
     public List<SpecValue> elements(String field) {
         return get(field).elements();
     }
