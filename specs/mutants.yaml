@@ -308,3 +308,11 @@ storage:
     "Recovery.readWhole: changed conditional boundary": *whole
     "SegmentReader.fetch: Replaced long subtraction with addition":
       Equivalent. The last line of the method also notices that the file is too short.
+    "SegmentReader.fill: Replaced long subtraction with addition":
+      Equivalent. It adds zeros behind the end of the file, and nobody asks for those.
+    "FolderOpening.create: removed call to FolderOpening::removeLeftOver":
+      Equivalent. Each new file deletes its own temporary file first, and the caller deletes the others.
+    "FileDisk.<init>: Replaced long subtraction with addition": &asking
+      It changes only when the file system is asked for its free space, and no test may depend on time.
+    "FileDisk.freeBytes: Replaced long subtraction with addition": *asking
+    "FileDisk.freeBytes: changed conditional boundary": *asking

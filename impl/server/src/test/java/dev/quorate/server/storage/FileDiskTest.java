@@ -92,9 +92,11 @@ class FileDiskTest {
     @Test
     void aLongWriteLeavesNoLargeCopyBehind() throws Exception {
         FutureTask<Long> growth = new FutureTask<>(() -> {
+            // This may start a collection, which frees the direct buffers of other tests.
+            ByteBuffer large = ByteBuffer.allocate(16 << 20);
             long before = directBytes();
             try (DiskFile file = disk.open(folder.resolve("file"))) {
-                file.write(ByteBuffer.allocate(16 << 20), 0);
+                file.write(large, 0);
             }
             return directBytes() - before;
         });

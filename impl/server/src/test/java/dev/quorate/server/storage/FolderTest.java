@@ -1,11 +1,13 @@
 package dev.quorate.server.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +32,27 @@ class FolderTest {
             }
         });
         assertEquals(3 + 2, folder.fsyncs().sum(), "and at the end the file and the folder");
+    }
+
+    @Test
+    void aStreamCountsItsBytesAndKnowsItsEnd() throws IOException {
+        Folder folder = new Folder(disk, path);
+        folder.put("file", ByteBuffer.allocate(3));
+        assertEquals(3, folder.streamed().sum());
+        try (FileStream in = folder.stream("file")) {
+            assertEquals(3, in.read(ByteBuffer.allocate(5)));
+            assertFalse(in.isAtEnd());
+            assertEquals(-1, in.read(ByteBuffer.allocate(5)));
+            assertTrue(in.isAtEnd());
+        }
+        assertEquals(6, folder.streamed().sum());
+    }
+
+    @Test
+    void nothingRemainsOfAnEarlierAttempt() throws IOException {
+        Files.write(path.resolve("file.tmp"), new byte[9]);
+        new Folder(disk, path).put("file", ByteBuffer.allocate(3));
+        assertEquals(3, Files.size(path.resolve("file")));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** This machine's disk, with a record of what was done to it. */
@@ -17,6 +18,9 @@ final class RecordingDisk implements Disk {
 
     /** The changes that fail. */
     final Set<String> failing = new HashSet<>();
+
+    /** Which 512 bytes of each segment cannot be read. */
+    OptionalInt badSector = OptionalInt.empty();
 
     int openFiles;
     int reads;
@@ -98,6 +102,11 @@ final class RecordingDisk implements Disk {
         @Override
         public int read(ByteBuffer into, long position) throws IOException {
             reads++;
+            long last = position + into.remaining() - 1;
+            if (name.startsWith("log-")
+                    && badSector.stream().anyMatch(bad -> position / 512 <= bad && bad <= last / 512)) {
+                throw new IOException("cannot read " + name);
+            }
             return file.read(into, position);
         }
 

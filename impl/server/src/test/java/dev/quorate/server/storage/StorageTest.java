@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,6 +54,7 @@ class StorageTest {
             sync(storage, "d");
             storage.append(bytes("dropped"));
             assertEquals(5, storage.position());
+            assertEquals(4, storage.synced());
         }
         try (Storage storage = open()) {
             assertEquals(List.of("a", "", "c", "d"), found(storage));
@@ -436,6 +439,9 @@ class StorageTest {
         FolderIdentity paxos = new FolderIdentity("c", "n1", "multi-paxos");
         new Folder(new FileDisk(), folder()).put("identity", new IdentityFile(paxos, 1, 7).text());
         assertTrue(refused(paxos).contains("has format 7, which this release cannot read for Multi-Paxos"));
+        Folder files = new Folder(new FileDisk(), folder());
+        files.put("identity", new IdentityFile(paxos, 1, 8).text());
+        assertEquals(paxos, IdentityFile.read(files).identity());
     }
 
     @Test
@@ -509,6 +515,28 @@ class StorageTest {
         assertEquals(List.of("identity", "lock", "log-0000000000000000001", "somebody.tmp"), names());
     }
 
+    @Test
+    void aNameWithANumberThatIsTooLargeIsNoSegment() {
+        assertEquals(
+                List.of(Long.MAX_VALUE),
+                FileNames.segments(List.of(FileNames.segment(Long.MAX_VALUE), "log-9223372036854775808")));
+    }
+
+    /** The fsync after an earlier cut may have failed. */
+    @Test
+    void aSegmentThatEndsWithItsLastRecordIsCutAgain() throws IOException {
+        try (Storage storage = open()) {
+            sync(storage, "a");
+        }
+        Path log = folder().resolve(FileNames.segment(1));
+        int end = FileHeader.SEGMENT.bytes() + RecordHeader.BYTES + 1;
+        Files.write(log, Arrays.copyOf(Files.readAllBytes(log), end));
+        RecordingDisk disk = new RecordingDisk();
+        Storage.open(disk, folder(), IDENTITY, SMALL).close();
+        assertTrue(disk.done.contains("truncate " + FileNames.segment(1)), disk.done::toString);
+        assertEquals(end, Files.size(log));
+    }
+
     /** Otherwise the end of the longer file would follow the new identity. */
     @Test
     void aNewFolderDoesNotReuseTemporaryFiles() throws IOException {
@@ -561,6 +589,7 @@ class StorageTest {
         List<Executable> calls = List.of(
                 storage::sync,
                 storage::roll,
+                storage::reserveSpace,
                 () -> found(storage),
                 () -> storage.append(bytes("a")),
                 () -> storage.saveMembers(new byte[1]),
@@ -594,11 +623,11 @@ class StorageTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            false | log-0000000000000000001        | two   | one; DAMAGED; LOST: records 2 to 5 of the log
-            true  | log-0000000000000000003        | four  | both; three; DAMAGED; LOST: records 4 to 5 of the log
+            false | log-0000000000000000001        | two   | one; later three; later four; later five; DAMAGED; LOST: records 2 to 5 of the log
+            true  | log-0000000000000000003        | four  | both; three; later five; DAMAGED; LOST: records 4 to 5 of the log
             true  | log-0000000000000000003        | ''    | both; three; four; five; DAMAGED; LOST: records 6 to the end of the log
             true  | log-0000000000000000003        | five  | both; three; four; dropped; whole
-            true  | checkpoint-0000000000000000002 | both  | DAMAGED; LOST: the rest of the checkpoint, and the whole log after it
+            true  | checkpoint-0000000000000000002 | both  | later three; later four; later five; DAMAGED; LOST: the rest of the checkpoint, and the whole log after it
             """)
     void aStoppedFolderIsReadUpToItsDamage(boolean hasCheckpoint, String name, String record, String expected)
             throws IOException {
@@ -629,12 +658,56 @@ class StorageTest {
         assertEquals("both; DAMAGED; LOST: records 3 to the end of the log", salvaged());
     }
 
-    /** The records, and then the report without its details. */
-    private String salvaged() throws IOException {
-        List<String> found = new ArrayList<>();
+    @Test
+    void recordsThatACheckpointReplacesAreNotSalvaged() throws IOException {
+        Path old = folder().resolve(FileNames.segment(1));
+        byte[] contents;
+        try (Storage storage = open()) {
+            sync(storage, "one", "two");
+            contents = Files.readAllBytes(old);
+            storage.saveCheckpoint(storage.roll(), records("both"));
+            List.of("three", "four").forEach(one -> sync(storage, one));
+        }
+        Files.write(old, contents);
+        Path log = folder().resolve(FileNames.segment(3));
+        damage(log, Files.readString(log, ISO_8859_1).indexOf("three"));
+        assertEquals("both; later four; DAMAGED; LOST: records 3 to 4 of the log", salvaged());
+
+        // A server's advice to replace the folder would be wrong for the last one with data.
         List<String> report = new ArrayList<>();
         try (StoppedFolder stopped = StoppedFolder.open(FileDisk.forReading(), folder())) {
-            if (stopped.replay(record -> found.add(UTF_8.decode(record).toString()), later -> {}, report::add)) {
+            stopped.replay(record -> {}, later -> {}, report::add);
+        }
+        assertTrue(report.get(0).startsWith("DAMAGED: " + log + " is corrupt"), report::toString);
+        assertFalse(report.get(0).contains("To recover"), report::toString);
+    }
+
+    @Test
+    void aBadSectorCostsOnlyTheRecordsInIt() throws IOException {
+        try (Storage storage = open(Options.DEFAULT)) {
+            // With its header, each record has 128 bytes.
+            IntStream.rangeClosed(1, 10).forEach(number -> sync(storage, "%-96d".formatted(number)));
+        }
+        RecordingDisk disk = new RecordingDisk();
+        disk.badSector = OptionalInt.of(1);
+        assertEquals(
+                "1; 2; 3; later 9; later 10; DAMAGED; LOST: records 4 to 10 of the log",
+                salvaged(disk).replaceAll(" +;", ";"));
+    }
+
+    private String salvaged() throws IOException {
+        return salvaged(FileDisk.forReading());
+    }
+
+    /** The records, and then the report without its details. */
+    private String salvaged(Disk disk) throws IOException {
+        List<String> found = new ArrayList<>();
+        List<String> report = new ArrayList<>();
+        try (StoppedFolder stopped = StoppedFolder.open(disk, folder())) {
+            if (stopped.replay(
+                    record -> found.add(UTF_8.decode(record).toString()),
+                    later -> found.add("later " + UTF_8.decode(later)),
+                    report::add)) {
                 report.add("whole");
             }
         }

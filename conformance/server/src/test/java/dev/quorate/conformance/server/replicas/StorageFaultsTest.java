@@ -2,6 +2,7 @@ package dev.quorate.conformance.server.replicas;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -106,6 +107,27 @@ class StorageFaultsTest {
         Storage again = open(disk);
         assertEquals(1, again.recovered().checkpoint());
         assertEquals(List.of("C", "9"), found(again));
+    }
+
+    /** Some of the refused batches need a new segment. */
+    @Test
+    void reservedSpaceIsEnoughForTheBatchThatWasRefused() {
+        String[] batch = {"2", "3", "4"};
+        for (int before = 1; before <= 20; before++) {
+            FaultyDisk disk = new FaultyDisk(before);
+            Storage storage = open(disk);
+            for (int i = 0; i < before; i++) {
+                sync(storage, "1");
+            }
+            disk.limitTo(disk.usedBytes());
+            assertThrows(DiskFullException.class, () -> sync(storage, batch));
+            assertFalse(storage.reserveSpace());
+            disk.limitTo(Long.MAX_VALUE);
+            assertTrue(storage.reserveSpace());
+            disk.limitTo(disk.usedBytes());
+            sync(storage, batch);
+            assertEquals(before + batch.length, storage.synced());
+        }
     }
 
     @Test
