@@ -265,6 +265,12 @@ histories:
       Equivalent. Calls after the fault are removed with the first chunk instead.
     "Window.removeBeginning: changed conditional boundary":
       Equivalent. Before the first operation, there is nothing to remove.
+    "Explanation.why: Replaced integer subtraction with addition #2":
+      It guards against an operation that fits the last state and is still not placed. We know no such history.
+    "Window.removeBeginning: negated conditional #4":
+      It tries other places for the cut. Each cut is checked, so only the time changes.
+    "Consistency.adjective: replaced return value with \"\"":
+      Only the command prints the word. HistoryCommandTest, in another module, notices the mutant.
     "Window.removeBeginning: negated conditional #5":
       Of a short history, the same part remains. The long test WindowTest.soDoesALongOne notices the mutant.
 

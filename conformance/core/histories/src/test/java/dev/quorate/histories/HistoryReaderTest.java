@@ -1,6 +1,7 @@
 package dev.quorate.histories;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -106,6 +107,26 @@ class HistoryReaderTest {
             HistoryWriter.write(history, file);
             assertEquals(events(history), events(HistoryReader.read(file, Optional.empty())), model.name());
         }
+    }
+
+    @Test
+    void aLinkStaysALink() throws Exception {
+        Path target = Files.writeString(folder.resolve("target"), "old");
+        Path link = Files.createSymbolicLink(folder.resolve("link"), target);
+        HistoryWriter.write(read(READ), link);
+        assertTrue(Files.isSymbolicLink(link));
+        assertEquals(1, read(Files.readString(target)).operations().size());
+    }
+
+    @Test
+    void aFailedWriteLeavesTheFileAsItWas() throws Exception {
+        Path file = folder.resolve("a");
+        Files.createDirectories(folder.resolve("a.partial/in the way"));
+        assertThrows(UncheckedIOException.class, () -> HistoryWriter.write(read(READ), file));
+        assertFalse(Files.exists(file));
+        Files.writeString(file, "old");
+        assertThrows(UncheckedIOException.class, () -> HistoryWriter.write(read(READ), file));
+        assertEquals("old", Files.readString(file));
     }
 
     /** The operations without their positions, since a response with an unknown outcome is not written. */

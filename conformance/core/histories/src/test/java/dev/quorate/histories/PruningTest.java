@@ -31,12 +31,23 @@ class PruningTest {
         assertConfigurations(1, -1);
     }
 
+    @Test
+    void aPendingAppendIsPlacedOnlyIfSomeReadBeginsWithItsResult() {
+        IntStream.range(0, CLIENTS).forEach(client -> history.invoke(client, "append", "x", "a" + client));
+        assertConfigurations(
+                1, history.invoke(CLIENTS, "get", "x", NIL).ok(CLIENTS, "b").build());
+    }
+
     private void call(String function, IntFunction<Object> argument) {
         IntStream.range(0, CLIENTS).forEach(client -> history.invoke(client, function, argument.apply(client)));
     }
 
     private void assertConfigurations(int atMost, Object result) {
-        History whole = history.invoke(CLIENTS, "read", NIL).ok(CLIENTS, result).build();
+        assertConfigurations(
+                atMost, history.invoke(CLIENTS, "read", NIL).ok(CLIENTS, result).build());
+    }
+
+    private static void assertConfigurations(int atMost, History whole) {
         ObjectReport report =
                 Checker.of(Objects.modelFor(whole)).check(whole).objects().get(0);
         assertEquals(Verdict.NO, report.verdict());
