@@ -63,7 +63,7 @@ class OracleProperties {
         compare(requests, JsonChannel::new);
     }
 
-    /** What no generated message can say: newer, unknown and misspelt fields, and several messages in one body. */
+    /** What no generated message can say: newer, unknown and malformed fields, and several messages in one body. */
     @Example
     void handWrittenJsonGetsTheSameAnswers() {
         String ifLease = "kv/txn {'compare':[{'key':'%s','target':'%s','result':'EQUAL','lease':7}]}";
@@ -72,8 +72,6 @@ class OracleProperties {
                 "kv/put {'key':'anNvbg==','lease':'7','prevKv':true}",
                 ifLease.formatted("anNvbg==", "LEASE"),
                 ifLease.formatted("bm9uZQ==", "LEASE"),
-                ifLease.formatted("anNvbg==", "LAESE"),
-                "kv/range {'key':'anNvbg==','sort_order':'UPWARDS'}",
                 "kv/range {'key':'anNvbg==','limit':'many'}",
                 "kv/range {'key':",
                 "kv/range []",
@@ -88,6 +86,16 @@ class OracleProperties {
                     new JsonChannel(quorate).describe(request[0], request[1]),
                     line);
         }
+    }
+
+    /** So does etcd 3.4. Version 3.5 carries such a request out. */
+    @Example
+    void aMisspeltConstantIsRefused() {
+        JsonChannel json = new JsonChannel(quorate);
+        String txn = "{\"compare\":[{\"key\":\"YQ==\",\"target\":\"LAESE\"}]}";
+        assertEquals("[400, {\"code\":3}]", json.describe("kv/txn", txn).toString());
+        String range = "{\"key\":\"YQ==\",\"sort_order\":\"UPWARDS\"}";
+        assertEquals("[400, {\"code\":3}]", json.describe("kv/range", range).toString());
     }
 
     private static void compare(List<Message> requests, Function<Cluster, Channel> way)
