@@ -89,6 +89,8 @@ multi-paxos-complete:
       Equivalent. To compact the same slots again changes nothing.
     "MultiPaxosComplete.higher: changed conditional boundary":
       Equivalent. A ballot has one proposal for each slot.
+    "MultiPaxosComplete.leastCommitIndex: changed conditional boundary":
+      Equivalent. A slot cannot demand a commit index above its own number.
     "Node.<init>: negated conditional":
       Equivalent. It only decides whether a list is copied.
     "Node.proposalAt: changed conditional boundary":
@@ -161,6 +163,10 @@ raft-complete:
       Equivalent. The last compacted entry is committed, so both logs have it with the same term.
     "Log.installed: changed conditional boundary":
       Equivalent. No entry follows the last one.
+    "RaftComplete.afterCommit: changed conditional boundary":
+      Equivalent. If the last entry is committed, the next condition holds.
+    "RaftComplete.handleAppendEntriesReply: changed conditional boundary #2":
+      No small or modest model has a guessed nextIndex and a match at the snapshot. RaftCompleteTest notices the mutant.
     "RaftComplete.compact: changed conditional boundary":
       Equivalent. To compact the same entries again changes nothing.
     "RaftComplete.confirm: changed conditional boundary":
@@ -192,6 +198,11 @@ raft-complete:
     "RaftReads.LeaseExpires: without s.leading.expired < s.leading.round": *expired
     "RaftReads.LeaseExpires: without s.role = \"Leader\"":
       Equivalent. Only a leader has rounds.
+    "RaftReplication.AfterCommit: aware.commitIndex > LastIndex(aware.log)":
+      Equivalent. If the last entry is committed, the next condition holds.
+    "RaftReplication.HandleAppendEntriesReply: without match > s.log.snapshot.lastIndex": &guessed
+      No small or modest model has a guessed nextIndex and a match in the snapshot. It changes only what is sent again.
+    "RaftReplication.HandleAppendEntriesReply: match >= s.log.snapshot.lastIndex": *guessed
     "RaftReplication.SendAppendEntries: without s.role = \"Leader\"":
       Equivalent. Only a leader has a nextIndex.
 

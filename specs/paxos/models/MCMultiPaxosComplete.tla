@@ -43,7 +43,9 @@ MCInit ==
 MCNext ==
     \/ \E n \in Node :
           \/ Timeout(n) /\ event' = [type |-> "Timeout", node |-> n]
-          \/ "Suspect" \notin Without /\ Suspect(n) /\ event' = [type |-> "Suspect", node |-> n]
+          \* A node with a new disk must refuse this event. So to offer it there costs no states.
+          \/ /\ "Suspect" \notin Without \/ nodes[n].recovering
+             /\ Suspect(n) /\ event' = [type |-> "Suspect", node |-> n]
           \/ /\ "CheckQuorum" \notin Without
              /\ \E round \in 1..nodes[n].reading.round :
                    CheckQuorum(n, round) /\ event' = [type |-> "CheckQuorum", node |-> n, round |-> round]

@@ -18,6 +18,7 @@ import dev.quorate.raft.complete.Message.RequestVote;
 import dev.quorate.raft.complete.Message.RequestVoteReply;
 import dev.quorate.raft.complete.Message.TimeoutNow;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -379,6 +380,20 @@ class RaftCompleteTest {
         Node refused = receive(answered, new AppendEntriesReply(N2, N1, 1, false, 3, 1, 0))
                 .state();
         assertEquals(4, refused.leading().nextIndex().get(N2), "a refusal does");
+    }
+
+    @Test
+    void aNextIndexBeyondTheWindowIsGivenUpOnlyForAMatchAfterTheSnapshot() {
+        Node s = happens(established(), new Event.Compact(N1, 1));
+        for (int i = 0; i < 5; i++) {
+            s = happens(s, new Event.ClientRequest(N1, C));
+        }
+        s = s.withLeading(s.leading().withNextIndex(Map.of(N1, 7L, N2, 7L, N3, 7L)));
+        Node at = receive(s, new AppendEntriesReply(N3, N1, 1, true, 1, 0, 0)).state();
+        assertEquals(7, at.leading().nextIndex().get(N3));
+        Node after =
+                receive(s, new AppendEntriesReply(N3, N1, 1, true, 2, 0, 0)).state();
+        assertEquals(3, after.leading().nextIndex().get(N3));
     }
 
     @Test
