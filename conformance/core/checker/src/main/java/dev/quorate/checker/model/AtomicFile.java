@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -40,7 +41,9 @@ public final class AtomicFile {
             }
             commit(file);
         } catch (IOException e) {
-            throw new UncheckedIOException(file + ": cannot write the file: " + e.getMessage(), e);
+            // This exception's own message is only a path.
+            String why = e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
+            throw new UncheckedIOException(file + ": cannot write the file: " + why, e);
         }
     }
 
