@@ -192,11 +192,6 @@ final class Implementation {
         }
     }
 
-    /** The object that the code should return for a value. */
-    Object decoded(Value shown) {
-        return codec.decode(shown);
-    }
-
     /**
      * An event for a step of the spec.
      *

@@ -32,7 +32,6 @@ final class Moves {
     private final Implementation code;
     private final Map<State, Map<Event, Set<State>>> known = new HashMap<>();
     private final Map<State, Value> shown = new HashMap<>();
-    private final Map<State, Object> expected = new HashMap<>();
     private final Set<State> inside = new LinkedHashSet<>();
     private final Map<State, Set<Event>> disabled = new HashMap<>();
 
@@ -309,19 +308,11 @@ final class Moves {
 
     /** The states among these that fit what the code shows. */
     Set<State> matching(Set<State> states, Object found) {
-        if (states.size() == 1 && expected(states.iterator().next()).equals(found)) {
-            return states;
-        }
-        // Objects that are equal have equal values. The opposite need not hold, for example for arrays.
+        // Only values are compared. The code's own equals may ignore a field, and a lookup may reorder its map.
         Value value = code.value(found);
         Set<State> matching = new LinkedHashSet<>(states);
         matching.removeIf(state -> !shown(state).equals(value));
         return matching;
-    }
-
-    /** The result that {@code state()} should have in a state. */
-    private Object expected(State state) {
-        return expected.computeIfAbsent(state, unknown -> code.decoded(shown(state)));
     }
 
     /** The initial states. */

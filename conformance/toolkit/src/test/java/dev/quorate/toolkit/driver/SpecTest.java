@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -106,6 +109,71 @@ class SpecTest {
         SmallSpecs.assertHas(
                 "Wrong does not begin in an initial state of the spec",
                 SmallSpecs.failure(spec(REGISTER, FEW).choosingIn("choose"), Wrong::new));
+    }
+
+    /** Equal jobs may differ in their tries. So a set keeps the old job, and a retry does nothing. */
+    static final class Jobs {
+        record Job(String id, int tries) {
+            @Override
+            public boolean equals(Object other) {
+                return other instanceof Job job && job.id.equals(id);
+            }
+
+            @Override
+            public int hashCode() {
+                return id.hashCode();
+            }
+        }
+
+        record State(Set<Job> jobs) {}
+
+        private final Set<Job> jobs = new HashSet<>(Set.of(new Job("a", 0)));
+
+        void retry() {
+            jobs.add(new Job("a", 1));
+        }
+
+        State state() {
+            return new State(jobs);
+        }
+    }
+
+    @Test
+    void theEqualsOfTheCodeHidesNoDifference() {
+        Spec spec = SmallSpecs.spec(folder, """
+                VARIABLE jobs
+                Init == jobs = {[id |-> "a", tries |-> 0]}
+                Retry == jobs' = {[id |-> "a", tries |-> 1]}
+                Next == Retry
+                """);
+        SmallSpecs.assertHas("retry does not do what the spec does", SmallSpecs.failure(spec, Jobs::new));
+    }
+
+    /** Each lookup in its map changes the order. */
+    static final class Cache {
+        record State(Map<String, Integer> data, List<String> order) {}
+
+        private final Map<String, Integer> data = new LinkedHashMap<>(16, 0.75f, true);
+
+        void put(String key) {
+            data.put(key, 1);
+        }
+
+        State state() {
+            return new State(data, List.copyOf(data.keySet()));
+        }
+    }
+
+    @Test
+    void aComparisonDoesNotReorderTheMapOfACache() {
+        SmallSpecs.spec(folder, """
+                VARIABLES data, order
+                INSTANCE Sequences
+                Init == data = <<>> /\\ order = <<>>
+                Put(k) == /\\ order' = Append(SelectSeq(order, LAMBDA x : x # k), k)
+                          /\\ data' = [x \\in DOMAIN data \\cup {k} |-> 1]
+                Next == \\E k \\in {"a", "b", "c"} : Put(k)
+                """).isFollowedBy(Cache::new);
     }
 
     @Test
