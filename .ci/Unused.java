@@ -43,6 +43,8 @@ final class Unused extends TreeScanner<Void, Path> {
         List<Path> files;
         try (Stream<Path> all = Files.walk(Path.of(""))) {
             files = all.filter(file -> Files.isRegularFile(file) && !("/" + file).contains("/target/"))
+                    // Beside these, a user may keep a project of `quorate init`, or an exercise.
+                    .filter(file -> file.toString().matches("(\\.\\w+|conformance|impl|specs)/.*|pom\\.xml|quorate"))
                     .sorted()
                     .toList();
         }

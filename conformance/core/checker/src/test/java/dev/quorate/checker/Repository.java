@@ -40,13 +40,30 @@ public final class Repository {
                 .orElseThrow(() -> new IllegalArgumentException("there is no model " + id));
     }
 
-    /** All files but those of the build, which come and go while other modules are tested. */
+    /**
+     * All files but those of the build, which come and go while other modules are tested. Whatever else a user keeps in
+     * the root folder, such as a project of {@code quorate init}, is left out, too.
+     */
     public static List<Path> files() {
-        return below(ROOT).toList();
+        return Stream.of(
+                        ".ci",
+                        ".github",
+                        ".mvn",
+                        "README.md",
+                        "conformance",
+                        "impl",
+                        "pom.xml",
+                        "quorate",
+                        "specs",
+                        "traces")
+                .map(ROOT::resolve)
+                .filter(Files::exists)
+                .flatMap(Repository::below)
+                .toList();
     }
 
     private static Stream<Path> below(Path path) {
-        if (path.endsWith("target") || path.endsWith(".git")) {
+        if (path.endsWith("target")) {
             return Stream.empty();
         }
         return Files.isDirectory(path) ? Catalog.list(path).stream().flatMap(Repository::below) : Stream.of(path);
