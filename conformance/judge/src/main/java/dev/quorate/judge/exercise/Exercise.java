@@ -97,7 +97,10 @@ public record Exercise(Path folder) {
             List<JavaFileObject> sources = new ArrayList<>(List.of(source(BRIDGE), source(GIVEN)));
             files.getJavaFileObjects(own.filter(Exercise::isOwn).sorted().toArray(Path[]::new))
                     .forEach(sources::add);
-            List<String> options = List.of("-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path"));
+            // We add a step limit to the classes, and cannot read those of a JDK that is newer than our libraries.
+            String release = String.valueOf(Math.min(Runtime.version().feature(), 25));
+            List<String> options = List.of(
+                    "--release", release, "-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path"));
             if (!compiler.getTask(messages, classes, null, options, null, sources)
                     .call()) {
                 throw new BadInputException(messages.toString().stripTrailing());
