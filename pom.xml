@@ -754,6 +754,8 @@
         <property>
           <name>env.CI</name>
         </property>
+        <!-- The formatter and Error Prone use the compiler's internals, which have changed in JDK 27. -->
+        <jdk>[17,27)</jdk>
       </activation>
       <properties>
         <lint.compiler>javac-with-errorprone</lint.compiler>
