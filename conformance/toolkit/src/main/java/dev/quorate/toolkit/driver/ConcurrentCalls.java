@@ -59,7 +59,7 @@ final class ConcurrentCalls {
 
     private static final String NO_OVERLAP =
             "the calls did not overlap. Perhaps the code depends on its thread, on the clock,"
-                    + " or on identity hash codes, all of which Lincheck changes";
+                    + " on static fields, or on identity hash codes, as a map with enums as keys does. Lincheck changes all these";
 
     /** The check that is running. Lincheck creates the objects that it uses, and passes them nothing of ours. */
     private static ConcurrentCalls current;

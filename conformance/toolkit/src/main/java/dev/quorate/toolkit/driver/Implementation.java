@@ -10,6 +10,7 @@ import dev.quorate.checker.value.MismatchException;
 import dev.quorate.checker.value.Value;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +50,7 @@ final class Implementation {
     private final Map<String, Map<Value, Value>> originals = new HashMap<>();
     private final Map<Call, Optional<Event>> events = new HashMap<>();
     private final Map<Action, Boolean> takesChoices = new HashMap<>();
+    private final Map<Action, Boolean> isPrivate = new HashMap<>();
 
     /** The methods that carry out actions. */
     private final Map<Method, Action> actions = new LinkedHashMap<>();
@@ -103,6 +105,9 @@ final class Implementation {
                     .filter(method -> !method.isSynthetic())
                     .forEach(methods::add);
         }
+        Arrays.stream(type.getMethods())
+                .filter(method -> method.isDefault() && !method.isSynthetic())
+                .forEach(methods::add);
         return methods;
     }
 
@@ -203,24 +208,55 @@ final class Implementation {
     /**
      * The events for a step. There are several if different choices lead to the same state.
      *
-     * @param calls the actions that the step belongs to. The innermost one that has a method counts. The outermost one
-     *     is {@code Next}, which counts only for steps without a name.
+     * @param calls the actions that the step belongs to. The outermost one is {@code Next}, which counts only for steps
+     *     without a name. A private method counts only if no other one does, because it is probably a helper.
      * @param choices adds the choices to a call, in each possible way
      * @return none if the code has no method for it
+     * @throws BadInputException if two of the actions have a method that counts
      */
     List<Match> events(List<Call> calls, Function<Call, List<Call>> choices) {
-        for (int i = calls.size() - 1; i >= (calls.size() == 1 ? 0 : 1); i--) {
-            Call call = calls.get(i);
-            List<Call> ways = takesChoices(call.action()) ? choices.apply(call) : List.of();
-            List<Match> matches = new ArrayList<>();
-            for (Call way : ways.isEmpty() ? List.of(call) : ways) {
-                match(call, way).ifPresent(matches::add);
+        List<Call> named = calls.subList(calls.size() == 1 ? 0 : 1, calls.size());
+        List<Match> matches = events(named, false, choices);
+        return matches.isEmpty() ? events(named, true, choices) : matches;
+    }
+
+    private List<Match> events(List<Call> calls, boolean arePrivate, Function<Call, List<Call>> choices) {
+        List<Match> found = List.of();
+        for (Call call : calls) {
+            List<Match> matches = isPrivate(call.action()) == arePrivate ? events(call, choices) : List.of();
+            if (matches.isEmpty()) {
+                continue;
+            } else if (!found.isEmpty() && !found.get(0).call().action().equals(call.action())) {
+                throw new BadInputException(
+                        ("%s has methods for both %s and its part %s, and the test can call only one."
+                                        + " Make only the other one private, or rename it")
+                                .formatted(
+                                        name(),
+                                        found.get(0).call().action().name(),
+                                        call.action().name()));
             }
-            if (!matches.isEmpty()) {
-                return matches;
-            }
+            found = matches;
         }
-        return List.of();
+        return found;
+    }
+
+    private List<Match> events(Call call, Function<Call, List<Call>> choices) {
+        List<Call> ways = takesChoices(call.action()) ? choices.apply(call) : List.of();
+        List<Match> matches = new ArrayList<>();
+        for (Call way : ways.isEmpty() ? List.of(call) : ways) {
+            match(call, way).ifPresent(matches::add);
+        }
+        return matches;
+    }
+
+    /** Whether all methods with the name of an action are private. */
+    private boolean isPrivate(Action action) {
+        return isPrivate.computeIfAbsent(
+                action, unknown -> methods(action.simpleName()).allMatch(Implementation::isPrivate));
+    }
+
+    private static boolean isPrivate(Method method) {
+        return Modifier.isPrivate(method.getModifiers());
     }
 
     private boolean takesChoices(Action action) {
@@ -276,10 +312,14 @@ final class Implementation {
         }
     }
 
-    /** The methods of a name, in upper or lower case. */
+    /** The methods of a name, in upper or lower case. Private ones count only if there is no other. */
     Stream<Method> methods(String name) {
-        return methods.stream()
-                .filter(method -> method.getName().equalsIgnoreCase(name) && !method.equals(stateMethod));
+        List<Method> all = methods.stream()
+                .filter(method -> method.getName().equalsIgnoreCase(name) && !method.equals(stateMethod))
+                .toList();
+        return all.stream().allMatch(Implementation::isPrivate)
+                ? all.stream()
+                : all.stream().filter(method -> !isPrivate(method));
     }
 
     /** The methods for an action. Those with exactly its name come first. */

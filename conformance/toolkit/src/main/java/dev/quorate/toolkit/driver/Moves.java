@@ -230,12 +230,13 @@ final class Moves {
         List<Match> matches = code.events(step.calls(), call -> graph.choices(state, call, to));
         boolean isExcused = step.calls().stream()
                 .anyMatch(call -> excused.stream().anyMatch(call.action().simpleName()::equalsIgnoreCase));
-        if (matches.isEmpty() && step.to() != state && !isExcused) {
+        if (matches.isEmpty() && !isExcused && (step.to() != state || hasResult(step))) {
             List<Call> ways = graph.choices(state, step.call(), to);
             code.needs(
                     ways.isEmpty() ? List.of(step.call()) : ways, step.calls().size() > 1);
         }
-        if (!isExcused || !matches.isEmpty()) {
+        // The report names an action that changes nothing and has no method: it may be a read with another name.
+        if (!matches.isEmpty() || step.calls().size() == 1) {
             enabledActions.add(step.call().action().name());
         }
         for (Match match : matches) {
@@ -248,6 +249,11 @@ final class Moves {
                 noteChoices(state, match, outcomes);
             }
         }
+    }
+
+    /** Whether the spec says what a method must return for this step. */
+    private boolean hasResult(Step step) {
+        return step.calls().stream().anyMatch(call -> results.isDefined(call.action()));
     }
 
     /** The ways to take a step that agree with the choices that the method takes. */

@@ -26,6 +26,7 @@ record Reply(Object value, Throwable thrown) {
                 && !(thrown instanceof IndexOutOfBoundsException
                         || thrown instanceof ClassCastException
                         || thrown instanceof ArithmeticException
+                        || thrown instanceof UnsupportedOperationException
                         || thrown instanceof ConcurrentModificationException);
     }
 

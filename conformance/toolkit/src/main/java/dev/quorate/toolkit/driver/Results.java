@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph;
+import dev.quorate.checker.engine.SpecGraph.Action;
 import dev.quorate.checker.engine.SpecGraph.Call;
 import dev.quorate.checker.engine.SpecGraph.State;
 import dev.quorate.checker.model.BadInputException;
@@ -68,16 +69,28 @@ final class Results {
         });
     }
 
+    /** Whether the spec defines the result of an action, as {@code TakeResult} does for {@code Take}. */
+    boolean isDefined(Action action) {
+        return graph.arity(operator(action)).isPresent();
+    }
+
+    private static String operator(Action action) {
+        return action.simpleName() + "Result";
+    }
+
     Meaning meaning(Event event) {
         return meanings.computeIfAbsent(event.method(), method -> meaning(method, event.call()));
     }
 
     private Meaning meaning(Method method, Call call) {
         Class<?> type = method.getReturnType();
+        String operator = operator(call.action());
         if (type == void.class || type == Void.class) {
+            if (isDefined(call.action())) {
+                ignored.add(operator);
+            }
             return Meaning.NOTHING;
         }
-        String operator = call.action().simpleName() + "Result";
         String name = Fitting.folded(method.getName());
         Optional<String> source = named.getOrDefault(name, graph.arity(operator).map(arity -> operator));
         if (source.isPresent()) {

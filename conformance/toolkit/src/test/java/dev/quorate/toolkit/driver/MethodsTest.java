@@ -1,0 +1,107 @@
+package dev.quorate.toolkit.driver;
+
+import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
+import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.spec;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.quorate.checker.model.BadInputException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which method carries out an action. A test that calls another one, or none, would pass wrong code. */
+@SuppressWarnings("unused") // The toolkit finds the methods by their names.
+class MethodsTest {
+    private static final String ACCOUNT = """
+            VARIABLE balance
+            Init == balance = 0
+            Change(to) == to \\in 0..2 /\\ balance' = to
+            Deposit(n) == Change(balance + n)
+            Withdraw(n) == n <= balance /\\ Change(balance - n)
+            Get == UNCHANGED balance
+            Next == Get \\/ \\E n \\in 1..2 : Deposit(n) \\/ Withdraw(n)
+            """;
+    private static final String WITH_RESULT = ACCOUNT + "GetResult == balance\n";
+
+    @TempDir
+    private Path folder;
+
+    static class Account {
+        record State(int balance) {}
+
+        int balance;
+
+        void deposit(int n) {
+            change(balance + n);
+        }
+
+        void withdraw(int n) {
+            change(balance - n);
+        }
+
+        private void change(int to) {
+            balance = to >= 0 && to <= 2 ? to : balance;
+        }
+
+        State state() {
+            return new State(balance);
+        }
+    }
+
+    @Test
+    void aPrivateHelperIsNotCalledInsteadOfTheMethodsThatUseIt() {
+        class Wrong extends Account {
+            @Override
+            void withdraw(int n) {
+                deposit(n);
+            }
+        }
+        spec(folder, ACCOUNT).isFollowedBy(Account::new);
+        assertHas("withdraw", failure(spec(folder, ACCOUNT), Wrong::new));
+    }
+
+    @Test
+    void methodsForAnActionAndItsPartAreRefused() {
+        class Both extends Account {
+            void change(int to) {}
+        }
+        assertHas("has methods for both Deposit and its part Change", refusal(ACCOUNT, Both::new));
+    }
+
+    @Test
+    void aReadNeedsAMethodIfTheSpecDefinesItsResult() {
+        assertHas("has no method for the action Get", refusal(WITH_RESULT, Account::new));
+        assertHas("never carried out: Get", spec(folder, ACCOUNT).isFollowedBy(Account::new));
+    }
+
+    interface Reads {
+        default int get() {
+            return 42;
+        }
+    }
+
+    @Test
+    void aDefaultMethodIsCalled() {
+        class Wrong extends Account implements Reads {}
+        assertHas("get returns 42", failure(spec(folder, WITH_RESULT), Wrong::new));
+    }
+
+    @Test
+    void theReportSaysThatAVoidMethodHasNoResultToCompare() {
+        class Silent extends Account {
+            void get() {}
+        }
+        assertEquals(
+                Set.of("GetResult"),
+                spec(folder, WITH_RESULT).isFollowedBy(Silent::new).notCompared());
+    }
+
+    private String refusal(String text, Supplier<?> code) {
+        return assertThrows(BadInputException.class, () -> spec(folder, text).isFollowedBy(code))
+                .getMessage();
+    }
+}
