@@ -83,12 +83,13 @@ public abstract class Binding<S, E, M> {
         kinds(eventType).forEach((name, type) -> events.put(name, Jdk.constructor(type.asSubclass(eventType))));
     }
 
-    /** The kinds of events or messages, by name: the members of a sealed interface, or the one record. */
+    /** The kinds of events or messages, by name: the records below a sealed interface, or the one record. */
     public static Map<String, Class<?>> kinds(Class<?> type) {
-        Map<String, Class<?>> kinds = new LinkedHashMap<>();
-        for (Class<?> kind : Jdk.isSealed(type) ? Jdk.permitted(type) : List.<Class<?>>of(type)) {
-            kinds.put(kind.getSimpleName(), kind);
+        if (!Jdk.isSealed(type)) {
+            return Map.of(type.getSimpleName(), type);
         }
+        Map<String, Class<?>> kinds = new LinkedHashMap<>();
+        Jdk.permitted(type).forEach(kind -> kinds.putAll(kinds(kind)));
         return kinds;
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.harness.binding;
 
 import dev.quorate.checker.value.Codec;
+import dev.quorate.checker.value.Jdk;
 import dev.quorate.checker.value.MismatchException;
 import dev.quorate.checker.value.Value;
 import dev.quorate.core.NodeId;
@@ -136,17 +137,22 @@ public final class Code<S, E, M> {
      */
     public List<String> uncovered(Set<String> met) {
         List<String> uncovered = new ArrayList<>();
-        for (String event : Binding.kinds(binding.eventType()).keySet()) {
+        for (String event : labelled(binding.eventType())) {
             if (met.stream().noneMatch(label -> label.equals(event) || label.startsWith(event + " "))) {
                 uncovered.add("action " + event);
             }
         }
-        for (String message : Binding.kinds(binding.messageType()).keySet()) {
+        for (String message : labelled(binding.messageType())) {
             if (met.stream().noneMatch(label -> label.endsWith(" " + message))) {
                 uncovered.add("message " + message);
             }
         }
         return uncovered;
+    }
+
+    /** The kinds that labels can name. The value of a single record has no field for its type. */
+    private static Set<String> labelled(Class<?> type) {
+        return Jdk.isSealed(type) ? Binding.kinds(type).keySet() : Set.of();
     }
 
     /** Whether a message is addressed to a node. */
