@@ -98,9 +98,10 @@ public record Exercise(Path folder) {
             files.getJavaFileObjects(own.filter(Exercise::isOwn).sorted().toArray(Path[]::new))
                     .forEach(sources::add);
             // We add a step limit to the classes, and cannot read those of a JDK that is newer than our libraries.
-            String release = String.valueOf(Math.min(Runtime.version().feature(), 25));
-            List<String> options = List.of(
-                    "--release", release, "-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path"));
+            List<String> release = Runtime.version().feature() > 27 ? List.of("--release", "25") : List.of();
+            List<String> options = new ArrayList<>(
+                    List.of("-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path")));
+            options.addAll(release);
             if (!compiler.getTask(messages, classes, null, options, null, sources)
                     .call()) {
                 throw new BadInputException(messages.toString().stripTrailing());
