@@ -1,10 +1,10 @@
 package dev.quorate.checker.check;
 
+import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class Printout implements AutoCloseable {
             }
             all.write(line + "\n");
         } catch (IOException e) {
-            throw unwritable(e);
+            throw AtomicFile.unwritable(file, e);
         }
     }
 
@@ -85,11 +85,7 @@ final class Printout implements AutoCloseable {
                 all.close();
             }
         } catch (IOException e) {
-            throw unwritable(e);
+            throw AtomicFile.unwritable(file, e);
         }
-    }
-
-    private UncheckedIOException unwritable(IOException e) {
-        return new UncheckedIOException(file + ": cannot write the file: " + e.getMessage(), e);
     }
 }

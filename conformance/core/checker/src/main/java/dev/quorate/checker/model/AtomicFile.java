@@ -41,10 +41,15 @@ public final class AtomicFile {
             }
             commit(file);
         } catch (IOException e) {
-            // This exception's own message is only a path.
-            String why = e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
-            throw new UncheckedIOException(file + ": cannot write the file: " + why, e);
+            throw unwritable(file, e);
         }
+    }
+
+    /** Says why a file cannot be written. */
+    public static UncheckedIOException unwritable(Path file, IOException e) {
+        // This exception's own message is only a path.
+        String why = e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
+        return new UncheckedIOException(file + ": cannot write the file: " + why, e);
     }
 
     private static void deleteOnExit(Path file) throws IOException {

@@ -2,7 +2,6 @@ package dev.quorate.checker.model;
 
 import dev.quorate.checker.model.ModelFile.Comment;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -146,7 +145,7 @@ public final class Tags {
                 AtomicFile.write(file.toRealPath(), changed);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(file + ": cannot write the file: " + e.getMessage(), e);
+            throw AtomicFile.unwritable(file, e);
         }
     }
 
