@@ -59,11 +59,14 @@ public sealed interface Datum {
 
     /**
      * Converts a Java value: an integer, a boolean, a string, a list of these, an {@code Optional}, or a {@code Datum}.
+     * Null is nil.
      *
      * @throws IllegalArgumentException if the value has another type
      */
     static Datum of(Object value) {
-        if (value instanceof Datum datum) {
+        if (value == null) {
+            return nil();
+        } else if (value instanceof Datum datum) {
             return datum;
         } else if (value instanceof Long
                 || value instanceof Integer

@@ -26,9 +26,7 @@ final class Edn {
      * @throws IllegalArgumentException if the value has a type that histories do not use
      */
     static Datum datum(Object value) {
-        if (value == null) {
-            return Datum.nil();
-        } else if (value instanceof Keyword keyword) {
+        if (value instanceof Keyword keyword) {
             return new Datum.Text(keyword.toString());
         } else if (value instanceof List<?> list) {
             List<Datum> items = new ArrayList<>();
