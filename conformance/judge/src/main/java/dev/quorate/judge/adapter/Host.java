@@ -30,7 +30,8 @@ public interface Host {
     /**
      * The node sends a message.
      *
-     * @param message the library's own object, which the judge only carries. It may be delivered more than once
+     * @param message the library's own object, which the judge only carries. It may be delivered late or more than
+     *     once, so neither sender nor receiver may change it
      * @param summary what the receiver will take the message to mean
      */
     void send(int to, Object message, Summary summary);
