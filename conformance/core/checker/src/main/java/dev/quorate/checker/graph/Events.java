@@ -4,21 +4,27 @@ import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Reads and generates values of the variable {@code event}. */
 public final class Events {
+    private static final String MESSAGE = "message";
+
     private Events() {}
 
     /** The event's type, followed by the type of its message if it has one. */
     public static String label(Value event) {
         String type = typeOf(event).orElseGet(event::toString);
-        return typeOf(Words.fields(event).get("message"))
+        return typeOf(Words.fields(event).get(MESSAGE))
                 .map(message -> type + " " + message)
                 .orElse(type);
     }
@@ -33,34 +39,74 @@ public final class Events {
         return Fingerprint.pair(Fingerprint.of(before), Fingerprint.of(event));
     }
 
-    /** The types of events that have a message and no other arguments. */
-    public static List<Value> receipts(List<Value> events) {
-        return events.stream()
-                .map(Words::fields)
-                .filter(fields -> fields.keySet().equals(Set.of("type", "node", "message")))
-                .map(fields -> fields.get("type"))
-                .distinct()
-                .toList();
-    }
-
     /**
      * All events without a message that could happen at a node. For each type of event, this combines all values that
      * these events have for each argument.
      */
     public static List<Value> like(List<Value> events, Value node) {
-        Map<String, Map<String, Set<Value>>> byType = new TreeMap<>();
-        for (Value event : events) {
-            if (!Words.fields(event).containsKey("message")) {
-                Map<String, Set<Value>> fields = byType.computeIfAbsent(label(event), type -> new TreeMap<>());
-                Words.fields(event)
-                        .forEach((name, value) -> fields.computeIfAbsent(name, first -> new LinkedHashSet<>())
-                                .add(name.equals("node") ? node : value));
-            }
-        }
-        return byType.values().stream()
-                .flatMap(fields -> combinations(fields).stream())
+        return byType(events, false).stream()
+                .flatMap(same -> combinations(arguments(same, node, Set.of())).stream())
                 .map(Value::record)
                 .toList();
+    }
+
+    /**
+     * The same for the events with which a node could receive a given message. An argument that always repeats a field
+     * of the message, such as its sender, still does.
+     */
+    public static Function<Value, List<Value>> receipts(List<Value> events, Value node) {
+        List<UnaryOperator<Value>> receipts = new ArrayList<>();
+        for (List<Value> same : byType(events, true)) {
+            Map<String, String> repeated = repeated(same);
+            for (Map<String, Value> fields : combinations(arguments(same, node, repeated.keySet()))) {
+                receipts.add(message -> {
+                    Map<String, Value> event = new TreeMap<>(fields);
+                    event.put(MESSAGE, message);
+                    repeated.forEach(
+                            (name, source) -> message.field(source).ifPresent(value -> event.put(name, value)));
+                    return Value.record(event);
+                });
+            }
+        }
+        return message ->
+                receipts.stream().map(receipt -> receipt.apply(message)).toList();
+    }
+
+    private static Collection<List<Value>> byType(List<Value> events, boolean withMessage) {
+        return events.stream()
+                .filter(event -> event.field(MESSAGE).isPresent() == withMessage)
+                .collect(Collectors.groupingBy(event -> typeOf(event).orElse(""), TreeMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /** The arguments that equal a field of the message in all these events, each with the name of that field. */
+    private static Map<String, String> repeated(List<Value> events) {
+        Map<String, String> repeated = new TreeMap<>();
+        Map<String, Value> first = Words.fields(events.get(0));
+        for (String name : first.keySet()) {
+            Words.fields(first.get(MESSAGE)).keySet().stream()
+                    .filter(source -> !name.equals("node") && !name.equals("type"))
+                    .filter(source -> events.stream()
+                            .allMatch(event -> event.field(name)
+                                    .equals(event.field(MESSAGE).orElseThrow().field(source))))
+                    .findFirst()
+                    .ifPresent(source -> repeated.put(name, source));
+        }
+        return repeated;
+    }
+
+    /** The values of each argument. The message and the arguments that will be replaced get only one. */
+    private static Map<String, Set<Value>> arguments(List<Value> events, Value node, Set<String> replaced) {
+        Map<String, Set<Value>> arguments = new TreeMap<>();
+        for (Value event : events) {
+            Words.fields(event).forEach((name, value) -> {
+                Set<Value> values = arguments.computeIfAbsent(name, first -> new LinkedHashSet<>());
+                if (values.isEmpty() || !(name.equals(MESSAGE) || replaced.contains(name))) {
+                    values.add(name.equals("node") ? node : value);
+                }
+            });
+        }
+        return arguments;
     }
 
     private static List<Map<String, Value>> combinations(Map<String, Set<Value>> fields) {

@@ -125,6 +125,16 @@ public final class Code<S, E, M> {
                 .size();
     }
 
+    /** Whether the code's types and their constructors accept an event. */
+    public boolean canExpress(Value event) {
+        try {
+            events.decode(event);
+            return true;
+        } catch (MismatchException e) {
+            return false;
+        }
+    }
+
     /** Whether the event is a request from a client. */
     public boolean isRequest(Value event) {
         return binding.isRequest(events.decode(event));

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Compares the code of a protocol with the spec: its initial states, its steps, and the events that it must refuse. */
@@ -160,14 +161,12 @@ final class ProtocolComparison {
                 checkDisabled(state.state(), event, state.from());
             }
         }
-        List<Value> receipts = Events.receipts(events);
+        Map<Value, Function<Value, List<Value>>> receipts = new HashMap<>();
         for (Arrival arrival : spec.arrivals()) {
             if (isFor(arrival)) {
-                for (Value type : receipts) {
-                    Value event =
-                            Value.record(Map.of("type", type, "node", arrival.node(), "message", arrival.message()));
-                    checkDisabled(arrival.state(), event, arrival.from());
-                }
+                receipts.computeIfAbsent(arrival.node(), node -> Events.receipts(events, node))
+                        .apply(arrival.message())
+                        .forEach(event -> checkDisabled(arrival.state(), event, arrival.from()));
             }
         }
     }
@@ -185,7 +184,8 @@ final class ProtocolComparison {
         if (!enabled.contains(Events.key(state, event))) {
             findings.disabled++;
             Code.Outcome does = execute(state, event);
-            if (does == null || !does.isNothing(state)) {
+            // An event that the code's types rule out, such as a message to oneself, cannot happen.
+            if (does == null ? code.canExpress(event) : !does.isNothing(state)) {
                 add(Kind.ENABLED, state, event, sending(state, Set.of()), Place.of(from));
             }
         }
