@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jetbrains.kotlinx.lincheck.Actor;
@@ -57,10 +58,6 @@ final class ConcurrentCalls {
     /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
     private static final int LONGEST_LOOP = 1_000;
 
-    private static final String NO_OVERLAP =
-            "the calls did not overlap. Perhaps the code depends on its thread, on the clock,"
-                    + " on static fields, or on identity hash codes, as a map with enums as keys does. Lincheck changes all these";
-
     /** The check that is running. Lincheck creates the objects that it uses, and passes them nothing of ours. */
     private static ConcurrentCalls current;
 
@@ -70,10 +67,12 @@ final class ConcurrentCalls {
     private final List<Race> best;
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
+    private final Set<String> unwatched = new TreeSet<>();
     private Iterator<Race> left;
     private int interleavings;
     private int budget;
     private Contest contest;
+    private List<List<Actor>> threads;
     private Run run;
 
     /** The events of that run before the threads began. */
@@ -130,8 +129,7 @@ final class ConcurrentCalls {
 
         @Override
         public ExecutionScenario nextExecution() {
-            Race race = current.next();
-            return new ExecutionScenario(List.of(), List.of(actors(race.one()), actors(race.other())), List.of(), null);
+            return new ExecutionScenario(List.of(), current.next(), List.of(), null);
         }
     }
 
@@ -162,7 +160,7 @@ final class ConcurrentCalls {
         synchronized (ConcurrentCalls.class) {
             current = this;
             try {
-                setting.watch().over(() -> PASSES.forEach(this::callLincheck), Divergence::hanging);
+                setting.watch().over(() -> PASSES.forEach(this::make), Divergence::hanging);
             } finally {
                 current = null;
                 if (run != null) {
@@ -170,7 +168,8 @@ final class ConcurrentCalls {
                 }
             }
         }
-        return covered();
+        return covered()
+                + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
     }
 
     /**
@@ -187,8 +186,41 @@ final class ConcurrentCalls {
         }
     }
 
-    private void callLincheck(Pass pass) {
-        left = best.iterator();
+    private void make(Pass pass) {
+        try {
+            callLincheck(best, pass);
+        } catch (ConformanceError e) {
+            refuseIfItFailsAlone(contest.race());
+            throw e;
+        }
+    }
+
+    /**
+     * The control: Lincheck makes the same calls from one thread. The code has passed that without Lincheck, so a
+     * failure comes from what Lincheck changes, and not from a race.
+     */
+    private void refuseIfItFailsAlone(Race race) {
+        run.abandon();
+        run = null;
+        failure = null;
+        List<Race> alone = Contest.orders(race.one(), race.other()).stream()
+                .map(order -> new Race(race.place(), race.kind(), order, List.of()))
+                .toList();
+        try {
+            callLincheck(alone, new Pass(1, alone.size()));
+        } catch (ConformanceError e) {
+            throw new BadInputException(
+                    ("underThreads() cannot judge %s: under Lincheck, %s fails even with one thread. Lincheck does not"
+                                    + " support code that depends on threads of its own, on the calling thread, on the"
+                                    + " clock, on static fields, or on identity hash codes, as a map with enums as keys does")
+                            .formatted(
+                                    setting.code().name(), calls(contest.race().one())),
+                    e);
+        }
+    }
+
+    private void callLincheck(List<Race> chosen, Pass pass) {
+        left = chosen.iterator();
         budget = interleavings + pass.budget;
         try {
             withTrueHashCodes(new ModelCheckingOptions())
@@ -231,12 +263,15 @@ final class ConcurrentCalls {
                         .treatAsAtomic());
     }
 
-    private Race next() {
+    /** The calls of the two threads in the next race. */
+    private List<List<Actor>> next() {
         while (left.hasNext() && interleavings < budget) {
             end();
             contest = new Contest(setting, left.next());
             if (contest.rehearse()) {
-                return contest.race();
+                threads = List.of(
+                        actors(contest.race().one()), actors(contest.race().other()));
+                return threads;
             }
             leftOut.add(contest.race());
         }
@@ -249,6 +284,9 @@ final class ConcurrentCalls {
         run = new Run(setting, contest.race().place().initial());
         run.walkTo(contest.race().place());
         before = List.copyOf(run.events());
+        if (!tried.contains(contest.race())) {
+            unwatched.addAll(Unwatched.in(run.instance()));
+        }
         return run.instance();
     }
 
@@ -261,7 +299,7 @@ final class ConcurrentCalls {
 
     private boolean isRight(ExecutionScenario scenario, List<List<ResultWithClock>> results) {
         Race race = contest.race();
-        if (!scenario.getParallelExecution().equals(List.of(actors(race.one()), actors(race.other())))) {
+        if (!scenario.getParallelExecution().equals(threads)) {
             throw new BadInputException("underThreads() does not work with this version of Lincheck; use 3.7");
         }
         if (!run.position().equals(race.place().position)) {
@@ -275,10 +313,8 @@ final class ConcurrentCalls {
         Optional<Divergence> wrong = contest.judge(run, one, other);
         if (wrong.isPresent()) {
             List<Done> events = wrong.get().events();
-            boolean overlap = one.get(0).after() < other.size() && other.get(0).after() < one.size();
             failure = story(wrong.get().getMessage(), events.subList(before.size(), events.size()))
-                    .differs(wrong.get().differences())
-                    .because(overlap ? List.of() : List.of(NO_OVERLAP));
+                    .differs(wrong.get().differences());
         }
         return wrong.isEmpty();
     }

@@ -93,7 +93,8 @@ final class Contest {
         return true;
     }
 
-    private static List<List<Event>> orders(List<Event> one, List<Event> other) {
+    /** The ways to merge the calls of two threads. */
+    static List<List<Event>> orders(List<Event> one, List<Event> other) {
         if (one.isEmpty() || other.isEmpty()) {
             return List.of(one.isEmpty() ? other : one);
         }

@@ -6,24 +6,32 @@ import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.Quorate;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls code from two threads at once. */
 @Tag("long")
-@SuppressWarnings("SameNameButDifferent") // Each class under test has a record State.
+@SuppressWarnings({"unused", "SameNameButDifferent"}) // The toolkit finds the methods and records by their names.
 class ThreadsTest {
     @TempDir
     private Path folder;
@@ -95,6 +103,8 @@ class ThreadsTest {
         assertHas("| Thread 2", error);
     }
 
+    private static final String COUNTER = "VARIABLE x\nInit == x = 0\nInc == x < 3 /\\ x' = x + 1\nNext == Inc\n";
+
     static final class UnlockedCounter {
         record State(int x) {}
 
@@ -114,8 +124,54 @@ class ThreadsTest {
     /** After Java 17, Lincheck sees such a method only with an option of the JVM. */
     @Test
     void aRaceInAMethodWithoutParametersIsFound() {
-        Spec counter = spec(folder, "VARIABLE x\nInit == x = 0\nInc == x < 3 /\\ x' = x + 1\nNext == Inc\n");
+        Spec counter = spec(folder, COUNTER);
         assertHas("when two threads call it", failure(counter.underThreads(), UnlockedCounter::new));
+    }
+
+    @Test
+    void codeThatLincheckItselfBreaksIsRefusedAndNotBlamed() {
+        class Tally {
+            record State(int x) {}
+
+            final Map<Person, Integer> counts = new ConcurrentHashMap<>(Map.of(Person.ANN, 0, Person.BOB, 0));
+
+            synchronized void inc() {
+                Stream.of(Person.values()).forEach(who -> counts.compute(who, (key, old) -> Math.min(old + 1, 3)));
+            }
+
+            synchronized State state() {
+                return new State(counts.get(Person.BOB));
+            }
+        }
+        class Delegating implements AutoCloseable {
+            final UnlockedCounter counter = new UnlockedCounter();
+            final ExecutorService executor = Executors.newSingleThreadExecutor();
+
+            void inc() throws ExecutionException, InterruptedException {
+                executor.submit(counter::inc).get();
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+
+            @Override
+            public void close() {
+                executor.shutdownNow();
+            }
+        }
+        Spec counter = spec(folder, COUNTER).underThreads();
+        for (Supplier<?> code : List.<Supplier<?>>of(Tally::new, Delegating::new)) {
+            assertHas("cannot judge", assertThrows(BadInputException.class, () -> counter.isFollowedBy(code)));
+        }
+    }
+
+    @Test
+    void whatLincheckCannotLookIntoIsFound() {
+        record Log(Map<String, List<StringBuilder>> lines, Object more) {}
+        Log log =
+                new Log(Map.of("a", List.of(new StringBuilder())), new Object[] {null, "text", ByteBuffer.allocate(1)});
+        assertEquals(Set.of("HeapByteBuffer", "StringBuilder"), Unwatched.in(log));
     }
 
     /** Takes two locks in both orders. */

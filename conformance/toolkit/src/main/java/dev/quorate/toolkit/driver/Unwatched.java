@@ -1,0 +1,71 @@
+package dev.quorate.toolkit.driver;
+
+import java.io.Closeable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.Buffer;
+import java.security.MessageDigest;
+import java.text.Format;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds the mutable objects of the JDK whose inside Lincheck does not watch. It only looks into {@code java.util}. */
+final class Unwatched {
+    private static final List<Class<?>> TYPES =
+            List.of(StringBuilder.class, Buffer.class, Closeable.class, Format.class, MessageDigest.class);
+
+    private Unwatched() {}
+
+    /** The simple names of their classes, among all that the fields of an object lead to. */
+    static Set<String> in(Object root) {
+        Set<String> found = new TreeSet<>();
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Object> left = new ArrayDeque<>(List.of(root));
+        while (!left.isEmpty()) {
+            Object object = left.poll();
+            if (isOfJdk(object.getClass()) && TYPES.stream().anyMatch(type -> type.isInstance(object))) {
+                found.add(object.getClass().getSimpleName());
+            }
+            parts(object).stream()
+                    .filter(part -> part != null && seen.add(part))
+                    .forEach(left::add);
+        }
+        return found;
+    }
+
+    private static Collection<?> parts(Object object) {
+        if (object instanceof Object[] array) {
+            return Arrays.asList(array);
+        } else if (isOfJdk(object.getClass())) {
+            return object instanceof Map<?, ?> map
+                    ? map.values()
+                    : object instanceof Collection<?> elements ? elements : List.of();
+        }
+        List<Object> values = new ArrayList<>();
+        for (Class<?> type = object.getClass(); !isOfJdk(type); type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+                    try {
+                        values.add(field.get(object));
+                    } catch (IllegalAccessException e) {
+                        throw new IllegalStateException(e);
+                    }
+                }
+            }
+        }
+        return values;
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        return type.getClassLoader() == null;
+    }
+}
