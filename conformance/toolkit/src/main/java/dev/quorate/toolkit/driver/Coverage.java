@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Where the code has been, and what it has done there. */
 final class Coverage {
@@ -155,6 +156,9 @@ final class Coverage {
         });
         Set<String> notCompared = new LinkedHashSet<>(setting.code().notCompared());
         notCompared.addAll(moves.results().ignored());
+        Set<String> notTriedEverywhere = moves.notTriedEverywhere().stream()
+                .map(setting.code().actions()::get)
+                .collect(Collectors.toCollection(TreeSet::new));
         return new Report(
                 title,
                 reached.size(),
@@ -167,7 +171,9 @@ final class Coverage {
                 begun.size(),
                 moves.initial().size(),
                 actions,
-                List.copyOf(moves.notPassed().values()));
+                List.copyOf(moves.notPassed().values()),
+                notTriedEverywhere,
+                setting.code().byParts());
     }
 
     /** The choices that the spec leaves to the code, and that the code never made. */

@@ -2,6 +2,9 @@ package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.Call;
 import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * An action of the spec with its arguments, and the method that carries it out. The arguments include the choices that
@@ -10,14 +13,14 @@ import java.lang.reflect.Method;
 final class Event {
     private final Call call;
     private final Method method;
-    private final Object[] arguments;
+    private final List<Supplier<Object>> arguments;
 
     /**
      * Creates an event.
      *
-     * @param arguments the arguments as Java objects
+     * @param arguments each creates an argument as a Java object
      */
-    Event(Call call, Method method, Object[] arguments) {
+    Event(Call call, Method method, List<Supplier<Object>> arguments) {
         this.call = call;
         this.method = method;
         this.arguments = arguments;
@@ -31,8 +34,14 @@ final class Event {
         return method;
     }
 
+    /** New objects for each call. Otherwise, code that compares them with {@code ==} would pass. */
     Object[] arguments() {
-        return arguments;
+        Object[] created = new Object[arguments.size()];
+        Arrays.setAll(created, i -> {
+            Object argument = arguments.get(i).get();
+            return argument instanceof String text ? new String(text) : argument;
+        });
+        return created;
     }
 
     @Override

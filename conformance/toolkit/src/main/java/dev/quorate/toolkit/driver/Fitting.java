@@ -75,9 +75,16 @@ final class Fitting {
 
     /** Whether a value stands for "nothing" where Java expects this type. */
     static boolean isAbsent(Type type, Value value) {
-        boolean isText = type == String.class || (type instanceof Class<?> c && c.isEnum()) || isTextRecord(type);
-        return (isText(value) && ABSENT.contains(folded(text(value))))
-                || (value instanceof Value.ModelValue && !isText);
+        if (!isText(value)) {
+            return false;
+        }
+        String text = text(value);
+        boolean isUsual = ABSENT.contains(folded(text));
+        if (type instanceof Class<?> c && c.isEnum()) {
+            return constant(c, text).isEmpty() && (isUsual || value instanceof Value.ModelValue);
+        }
+        boolean isText = type == String.class || isTextRecord(type);
+        return isUsual || (value instanceof Value.ModelValue && (!isText || text.matches("No[A-Z_].*")));
     }
 
     /** The type in an {@code Optional}; any other type itself. */

@@ -8,6 +8,7 @@ import dev.quorate.checker.model.Similar;
 import dev.quorate.checker.value.Codec;
 import dev.quorate.checker.value.MismatchException;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.Words;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -24,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,9 +51,12 @@ final class Implementation {
     private final Map<String, Map<Value, Value>> shown = new HashMap<>();
 
     private final Map<String, Map<Value, Value>> originals = new HashMap<>();
-    private final Map<Call, Optional<Event>> events = new HashMap<>();
+    private final Map<Call, Lookup> events = new HashMap<>();
     private final Map<Action, Boolean> takesChoices = new HashMap<>();
-    private final Map<Action, Boolean> isPrivate = new HashMap<>();
+    private final Set<String> byParts = new TreeSet<>();
+
+    /** For a part of an action that has a method: that action. */
+    private final Map<Action, Action> covered = new LinkedHashMap<>();
 
     /** The methods that carry out actions. */
     private final Map<Method, Action> actions = new LinkedHashMap<>();
@@ -191,7 +197,10 @@ final class Implementation {
     /** The value of a state that the code returned. */
     Value value(Object state) {
         try {
-            return codec.encode(state);
+            // A record of a sealed interface has a further field for its type.
+            Map<String, Value> variables = new HashMap<>(Words.fields(codec.encode(state)));
+            variables.keySet().retainAll(compared.keySet());
+            return Value.record(variables);
         } catch (IllegalArgumentException e) {
             throw new BadInputException(name() + ".state(): " + e.getMessage(), e);
         }
@@ -206,57 +215,46 @@ final class Implementation {
     record Match(Event event, Call call, Call taken) {}
 
     /**
-     * The events for a step. There are several if different choices lead to the same state.
+     * The events for a step, from the outermost action that has a method. There are several if different choices lead
+     * to the same state.
      *
      * @param calls the actions that the step belongs to. The outermost one is {@code Next}, which counts only for steps
-     *     without a name. A private method counts only if no other one does, because it is probably a helper.
+     *     without a name
      * @param choices adds the choices to a call, in each possible way
+     * @param isEnabled false for a disabled action. Arguments that do not fit the method's types then give no event
      * @return none if the code has no method for it
-     * @throws BadInputException if two of the actions have a method that counts
+     * @throws BadInputException if the arguments of an enabled action do not fit
      */
-    List<Match> events(List<Call> calls, Function<Call, List<Call>> choices) {
-        List<Call> named = calls.subList(calls.size() == 1 ? 0 : 1, calls.size());
-        List<Match> matches = events(named, false, choices);
-        return matches.isEmpty() ? events(named, true, choices) : matches;
-    }
-
-    private List<Match> events(List<Call> calls, boolean arePrivate, Function<Call, List<Call>> choices) {
-        List<Match> found = List.of();
-        for (Call call : calls) {
-            List<Match> matches = isPrivate(call.action()) == arePrivate ? events(call, choices) : List.of();
-            if (matches.isEmpty()) {
-                continue;
-            } else if (!found.isEmpty() && !found.get(0).call().action().equals(call.action())) {
-                throw new BadInputException(
-                        ("%s has methods for both %s and its part %s, and the test can call only one."
-                                        + " Make only the other one private, or rename it")
-                                .formatted(
-                                        name(),
-                                        found.get(0).call().action().name(),
-                                        call.action().name()));
+    List<Match> events(List<Call> calls, Function<Call, List<Call>> choices, boolean isEnabled) {
+        List<Call> named = named(calls);
+        for (int i = 0; i < named.size(); i++) {
+            Call call = named.get(i);
+            List<Call> ways = takesChoices(call.action()) ? choices.apply(call) : List.of();
+            List<Match> matches = new ArrayList<>();
+            for (Call way : ways.isEmpty() ? List.of(call) : ways) {
+                match(call, way, isEnabled).ifPresent(matches::add);
             }
-            found = matches;
+            if (!matches.isEmpty()) {
+                named.subList(i + 1, named.size()).forEach(part -> covered.putIfAbsent(part.action(), call.action()));
+                if (isEnabled) {
+                    named.subList(0, i)
+                            .forEach(outer -> byParts.add(outer.action().name()));
+                }
+                return matches;
+            } else if (!isEnabled && hasAction(call.action().simpleName())) {
+                break;
+            }
         }
-        return found;
+        return List.of();
     }
 
-    private List<Match> events(Call call, Function<Call, List<Call>> choices) {
-        List<Call> ways = takesChoices(call.action()) ? choices.apply(call) : List.of();
-        List<Match> matches = new ArrayList<>();
-        for (Call way : ways.isEmpty() ? List.of(call) : ways) {
-            match(call, way).ifPresent(matches::add);
-        }
-        return matches;
+    private static List<Call> named(List<Call> calls) {
+        return calls.subList(calls.size() == 1 ? 0 : 1, calls.size());
     }
 
-    /** Whether all methods with the name of an action are private. */
-    private boolean isPrivate(Action action) {
-        return isPrivate.computeIfAbsent(
-                action, unknown -> methods(action.simpleName()).allMatch(Implementation::isPrivate));
-    }
-
-    private static boolean isPrivate(Method method) {
-        return Modifier.isPrivate(method.getModifiers());
+    /** The actions that have no method, and that the methods of their parts carry out. */
+    Set<String> byParts() {
+        return byParts;
     }
 
     private boolean takesChoices(Action action) {
@@ -269,57 +267,68 @@ final class Implementation {
     }
 
     /** Finds the method that takes the most choices. */
-    private Optional<Match> match(Call call, Call way) {
+    private Optional<Match> match(Call call, Call way, boolean isEnabled) {
         for (int count = way.arguments().size(); count >= call.arguments().size(); count--) {
             Call taken = way.first(count);
-            Optional<Event> event = events.computeIfAbsent(taken, this::event);
-            if (event.isPresent()) {
-                return Optional.of(new Match(event.get(), call, taken));
+            Lookup found = events.computeIfAbsent(taken, this::lookUp);
+            if (found.event != null) {
+                return Optional.of(new Match(found.event, call, taken));
+            } else if (found.mismatch != null && isEnabled) {
+                throw found.mismatch;
+            } else if (found.mismatch != null) {
+                break;
             }
         }
         return Optional.empty();
     }
 
+    /** The event for a call, or why its methods do not fit. Both are null if it has no method. */
+    private record Lookup(Event event, BadInputException mismatch) {}
+
     /** Finds the method whose types fit. Two disjuncts of an action may choose values of different types. */
-    private Optional<Event> event(Call call) {
+    private Lookup lookUp(Call call) {
         BadInputException mismatch = null;
         for (Method method : overloads(call.action())) {
             try {
                 Event event = bind(call, method);
                 actions.putIfAbsent(method, call.action());
-                return Optional.of(event);
+                return new Lookup(event, null);
             } catch (BadInputException e) {
                 mismatch = mismatch == null ? e : mismatch;
             }
         }
-        if (mismatch != null) {
-            throw mismatch;
-        }
-        return Optional.empty();
+        return new Lookup(null, mismatch);
     }
 
     /**
-     * Notes that a step needs a method.
+     * Notes that a step needs a method: for the outermost action that a method is named after, or else the innermost.
      *
-     * @param ways the step's action with its choices
-     * @param isNamed whether that action is something else than the whole next-state relation
+     * @param choices adds the choices to a call, in each way to take the step
      */
-    void needs(List<Call> ways, boolean isNamed) {
-        for (Call call : ways) {
-            missing.computeIfAbsent(call.action(), action -> new LinkedHashSet<>())
-                    .add(call);
-            unnamed = isNamed ? unnamed : call.action().name();
+    void needs(List<Call> calls, Function<Call, List<Call>> choices) {
+        Call call = named(calls).stream()
+                .filter(each -> methods.stream()
+                        .anyMatch(method ->
+                                method.getName().equalsIgnoreCase(each.action().simpleName())))
+                .findFirst()
+                .orElse(calls.get(calls.size() - 1));
+        List<Call> ways = choices.apply(call);
+        for (Call way : ways.isEmpty() ? List.of(call) : ways) {
+            missing.computeIfAbsent(way.action(), action -> new LinkedHashSet<>())
+                    .add(way);
         }
+        unnamed = calls.size() > 1 ? unnamed : call.action().name();
     }
 
-    /** The methods of a name, in upper or lower case. Private ones count only if there is no other. */
+    /** The methods of a name, in upper or lower case. A private one is a helper, and does not count. */
     Stream<Method> methods(String name) {
-        List<Method> all = methods.stream()
-                .filter(method -> method.getName().equalsIgnoreCase(name) && !method.equals(stateMethod))
-                .toList();
-        return all.stream().allMatch(Implementation::isPrivate)
-                ? all.stream()
-                : all.stream().filter(method -> !isPrivate(method));
+        return methods.stream()
+                .filter(method -> method.getName().equalsIgnoreCase(name))
+                .filter(method -> !isPrivate(method) && !method.equals(stateMethod));
+    }
+
+    private static boolean isPrivate(Method method) {
+        return Modifier.isPrivate(method.getModifiers());
     }
 
     /** The methods for an action. Those with exactly its name come first. */
@@ -357,16 +366,18 @@ final class Implementation {
         method.setAccessible(true);
         Parameter[] parameters = method.getParameters();
         List<Object> key = new ArrayList<>(List.of(method));
-        Object[] arguments = new Object[parameters.length];
-        for (int i = 0; i < arguments.length; i++) {
+        List<Supplier<Object>> arguments = new ArrayList<>();
+        for (int i = 0; i < parameters.length; i++) {
             String where = "%s.%s(%s)"
                     .formatted(
                             name(), method.getName(), call.action().parameters().get(i));
             java.lang.reflect.Type wanted = parameters[i].getParameterizedType();
             Value value = call.arguments().get(i);
             Value fitted = Fitting.fit(wanted, value);
+            Codec<Object> argument = codec(wanted, where);
+            arguments.add(() -> argument.decode(fitted));
             try {
-                arguments[i] = codec(wanted, where).decode(fitted);
+                argument.decode(fitted);
             } catch (MismatchException e) {
                 throw new BadInputException(
                         "%s has the Java type %s, which does not fit %s. %s. A type that fits: %s"
@@ -384,12 +395,13 @@ final class Implementation {
     }
 
     /**
-     * Reports the actions that need a method but have none.
+     * Reports the actions that need a method but have none, and the methods that the method of an outer action hides.
      *
      * @throws BadInputException if there are any
      */
     void refuseMissing() {
         if (missing.isEmpty()) {
+            covered.forEach(this::refuseHidden);
             return;
         }
         JavaSketch sketch = new JavaSketch();
@@ -402,6 +414,14 @@ final class Implementation {
                         missing.size() == 1 ? "the action " + names(missing.keySet()) : missing.size() + " actions",
                         spec,
                         String.join("\n    ", lines)));
+    }
+
+    private void refuseHidden(Action part, Action whole) {
+        if (!overloads(part).isEmpty() && !hasAction(part.simpleName())) {
+            throw new BadInputException(("%s has methods for both %s and its part %s, and the test can call only one."
+                            + " Make the one private that it should not call")
+                    .formatted(name(), whole.name(), part.name()));
+        }
     }
 
     private static String names(Collection<Action> actions) {
@@ -419,7 +439,8 @@ final class Implementation {
                 .filter(method ->
                         Similar.distance(Fitting.folded(method.getName()), wanted) <= Math.min(2, wanted.length() / 3))
                 .findFirst()
-                .map(method -> "  // instead of " + method.getName() + parameters(method))
+                .map(method -> "  // instead of " + (isPrivate(method) ? "the private " : "") + method.getName()
+                        + parameters(method))
                 .orElse("");
     }
 }

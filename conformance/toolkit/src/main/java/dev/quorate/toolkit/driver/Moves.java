@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -216,7 +217,7 @@ final class Moves {
             possible.addAll(graph.disabled(state));
             Set<Event> refused = new LinkedHashSet<>();
             for (List<Call> calls : possible) {
-                code.events(calls, call -> graph.choices(state, call, Optional.empty()))
+                code.events(calls, call -> graph.choices(state, call, Optional.empty()), false)
                         .forEach(match -> refused.add(match.event()));
             }
             refused.removeAll(steps.keySet());
@@ -227,13 +228,12 @@ final class Moves {
 
     private void add(State state, Step step, Map<Event, Set<State>> steps) {
         Optional<State> to = Optional.of(step.to());
-        List<Match> matches = code.events(step.calls(), call -> graph.choices(state, call, to));
+        Function<Call, List<Call>> choices = call -> graph.choices(state, call, to);
+        List<Match> matches = code.events(step.calls(), choices, true);
         boolean isExcused = step.calls().stream()
                 .anyMatch(call -> excused.stream().anyMatch(call.action().simpleName()::equalsIgnoreCase));
         if (matches.isEmpty() && !isExcused && (step.to() != state || hasResult(step))) {
-            List<Call> ways = graph.choices(state, step.call(), to);
-            code.needs(
-                    ways.isEmpty() ? List.of(step.call()) : ways, step.calls().size() > 1);
+            code.needs(step.calls(), choices);
         }
         // The report names an action that changes nothing and has no method: it may be a read with another name.
         if (!matches.isEmpty() || step.calls().size() == 1) {
@@ -309,7 +309,26 @@ final class Moves {
     List<String> neverEnabled() {
         return graph.actions().stream()
                 .filter(action -> !enabledActions.contains(action) && !code.hasAction(action))
+                // PlusCal adds it, only so that TLC does not take the end for a deadlock.
+                .filter(action -> !action.equals("Terminating"))
                 .toList();
+    }
+
+    /** The methods for which a state lacks arguments that another one has. There, nothing tests their guards. */
+    Set<Method> notTriedEverywhere() {
+        Set<Event> all = new HashSet<>();
+        known.forEach((state, steps) -> {
+            all.addAll(steps.keySet());
+            all.addAll(disabled.get(state));
+        });
+        Set<Method> methods = new HashSet<>();
+        for (Event event : all) {
+            if (!methods.contains(event.method())
+                    && !known.keySet().stream().allMatch(state -> isPossible(Set.of(state), event))) {
+                methods.add(event.method());
+            }
+        }
+        return methods;
     }
 
     /** The states among these that fit what the code shows. */

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
  * @param initialStates the number of initial states of the spec
  * @param actions what the code did where the spec enables an action, for the name of each action
  * @param notPassed the actions whose method does not take a choice, each with the method that would
+ * @param notTriedEverywhere the actions whose arguments depend on the state, as in {@code \E m \in msgs}. They were
+ *     not tried with arguments that only other states offer
+ * @param byParts the actions that have no method, and that the methods of their parts carried out
  */
 public record Report(
         String title,
@@ -36,7 +39,9 @@ public record Report(
         long begunIn,
         long initialStates,
         Map<String, Calls> actions,
-        List<String> notPassed) {
+        List<String> notPassed,
+        Set<String> notTriedEverywhere,
+        Set<String> byParts) {
     private static final int MOST = 3;
 
     /**
@@ -69,6 +74,8 @@ public record Report(
             text.append("\n  not carried out: %,d steps, from states that the code did not reach again"
                     .formatted(notTried));
         }
+        line(text, "no method, but its parts have", String.join(", ", byParts));
+        line(text, "tried only with the arguments that each state offers", String.join(", ", notTriedEverywhere));
         line(text, "not compared", String.join(", ", notCompared));
         notPassed.forEach(choice -> line(text, "not tested", choice));
         notTaken.stream()

@@ -48,13 +48,14 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>The methods may be private. Names of actions are compared without case, so that {@code increase} carries out
- * {@code Increase}. Values correspond as in {@link dev.quorate.checker.value.Codec}, but model values are also
- * strings.
+ * <p>Names of actions are compared without case, so that {@code increase} carries out {@code Increase}. A private
+ * method carries out no action. If an action consists of others, the outermost one that has a method counts. Values
+ * correspond as in {@link dev.quorate.checker.value.Codec}, but model values are also strings.
  *
  * <p>The check carries out every step of the model. Where the spec does not enable an action, its method must change
- * nothing; it may throw an exception. An action is only tried with arguments that are possible in that state. In {@code
- * \E m \in msgs : Receive(m)}, these are the messages in {@code msgs}.
+ * nothing; it may throw an exception. That also holds if a guard in {@code Next}, an {@code IF} or a {@code CASE}
+ * disables it. An action is only tried with arguments that are possible in that state. In {@code \E m \in msgs :
+ * Receive(m)}, these are the messages in {@code msgs}. The report names such actions.
  *
  * <p><b>Choices.</b> An action may choose a value itself, as in {@code Receive(n) == \E m \in msgs : …}, in PlusCal's
  * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
@@ -189,8 +190,8 @@ public final class Spec {
      *
      * <p>To refuse, a method changes nothing. If it returns something, it must also say so: with an exception, with
      * {@code false}, or with an empty result for an action that would change the state. An exception such as {@link
-     * NullPointerException} or {@link IndexOutOfBoundsException} is a failure. Because of another thread, a method may
-     * only refuse if it says so.
+     * NullPointerException}, {@link IndexOutOfBoundsException} or {@link UnsupportedOperationException} is a failure.
+     * Because of another thread, a method may only refuse if it says so.
      *
      * <p>If {@code state()} does not show the effect of a void method, a refusal may excuse a later mistake. The check
      * tries to rule that out with further calls, but a method that returns a {@code boolean} leaves no doubt.

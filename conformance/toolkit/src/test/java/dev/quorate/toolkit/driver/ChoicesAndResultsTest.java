@@ -4,9 +4,12 @@ import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
 import static dev.quorate.toolkit.driver.SmallSpecs.failure;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.value.Value;
 import dev.quorate.toolkit.Quorate;
 import java.nio.file.Path;
 import java.util.List;
@@ -217,7 +220,7 @@ class ChoicesAndResultsTest {
         }
 
         void turn(int n, int a, int b, int next) {
-            x = on && (next == n + a || next == n + 10 * b) ? next : x;
+            x = on && x == 0 && (next == n + a || next == n + 10 * b) ? next : x;
         }
 
         State state() {
@@ -241,6 +244,48 @@ class ChoicesAndResultsTest {
             }
         }
         assertHas("turn changes the state, but the spec does not enable it here", failure(spec, Unguarded::new));
+    }
+
+    enum Level {
+        EMPTY,
+        FULL
+    }
+
+    @Test
+    void aConstantOfAnEnumIsAValueWhateverItsName() {
+        assertFalse(Fitting.isAbsent(Level.class, Value.of("empty")));
+        assertTrue(Fitting.isAbsent(Level.class, Value.model("Unknown")));
+        assertTrue(Fitting.isAbsent(String.class, Value.model("NoOwner")));
+        assertFalse(Fitting.isAbsent(String.class, Value.model("Node1")));
+    }
+
+    @Test
+    @SuppressWarnings("ReferenceEquality") // This is the bug.
+    void equalArgumentsAreNotTheSameObject() {
+        class Identical {
+            record State(String owner) {}
+
+            String owner = "";
+
+            void take(String who) {
+                owner = owner.isEmpty() ? who : owner;
+            }
+
+            void leave(String who) {
+                owner = owner == who ? "" : owner;
+            }
+
+            State state() {
+                return new State(owner);
+            }
+        }
+        assertHas("leave does not do what the spec does", failure(spec(folder, """
+                VARIABLE owner
+                Init == owner = ""
+                Take(p) == owner = "" /\\ owner' = p
+                Leave(p) == owner = p /\\ owner' = ""
+                Next == \\E p \\in {"ann"} : Take(p) \\/ Leave(p)
+                """), Identical::new));
     }
 
     @Test

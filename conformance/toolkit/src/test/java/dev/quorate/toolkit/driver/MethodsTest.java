@@ -73,6 +73,64 @@ class MethodsTest {
     }
 
     @Test
+    void aMethodWithWrongParametersOrAPrivateOneIsNamed() {
+        class Misfit {
+            void deposit() {}
+
+            private void withdraw(int n) {}
+
+            private void change(int to) {}
+
+            Account.State state() {
+                return new Account.State(0);
+            }
+        }
+        String refusal = refusal(ACCOUNT, Misfit::new);
+        assertHas("// instead of deposit()", refusal);
+        assertHas("// instead of the private withdraw(int)", refusal);
+    }
+
+    @Test
+    void anActionThatIsAlsoAPartOfAnotherIsTestedBesideIt() {
+        String register = """
+                VARIABLE balance
+                Init == balance = 0
+                Put(n) == balance' = n
+                Clear == Put(0)
+                Next == Clear \\/ \\E n \\in 1..2 : Put(n)
+                """;
+        class OnlyPut extends Account {
+            void put(int n) {
+                balance = n;
+            }
+        }
+        class Wrong extends OnlyPut {
+            void clear() {
+                balance = 1;
+            }
+        }
+        assertHas("no method, but its parts have: Clear", spec(folder, register).isFollowedBy(OnlyPut::new));
+        assertHas("clear does not do what the spec does", failure(spec(folder, register), Wrong::new));
+    }
+
+    sealed interface Shown {
+        record State(int balance) implements Shown {}
+    }
+
+    @Test
+    void theStateMayImplementASealedInterface() {
+        class Sealed {
+            void get() {}
+
+            Shown.State state() {
+                return new Shown.State(0);
+            }
+        }
+        spec(folder, "VARIABLE balance\nInit == balance = 0\nGet == UNCHANGED balance\nNext == Get\n")
+                .isFollowedBy(Sealed::new);
+    }
+
+    @Test
     void aReadNeedsAMethodIfTheSpecDefinesItsResult() {
         assertHas("has no method for the action Get", refusal(WITH_RESULT, Account::new));
         assertHas("never carried out: Get", spec(folder, ACCOUNT).isFollowedBy(Account::new));

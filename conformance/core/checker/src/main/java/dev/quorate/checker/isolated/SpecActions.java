@@ -97,6 +97,10 @@ public final class SpecActions {
             return calls.get(calls.size() - 1);
         }
 
+        private boolean isInAction() {
+            return calls.size() > 1;
+        }
+
         List<String> path() {
             return calls.stream().map(Call::name).toList();
         }
@@ -131,7 +135,7 @@ public final class SpecActions {
     /** All branches, as far as they do not depend on the state. */
     public List<Branch> branches() {
         if (branches == null) {
-            branches = split(next, TLCState.Empty, call -> {});
+            branches = split(next, TLCState.Empty, calls -> {});
         }
         return branches;
     }
@@ -139,14 +143,19 @@ public final class SpecActions {
     /**
      * Makes the choices that depend on the state.
      *
-     * @param entered receives each call on the way, also if it has no branch
+     * @param entered receives each call that the state has arguments for, together with the calls around it. That
+     *     includes the calls that a guard, an IF or a CASE disables
      */
-    public List<Branch> branches(Branch branch, GraphState state, Consumer<Call> entered) {
+    public List<Branch> branches(Branch branch, GraphState state, Consumer<List<Call>> entered) {
         if (branch.action != null) {
             return List.of(branch);
         }
         TLCState before = (TLCState) state.state();
-        return areAllowed(branch.within, before) ? split(branch, before, entered) : List.of();
+        if (areAllowed(branch.within, before)) {
+            return split(branch, before, entered);
+        }
+        skip(branch, before, entered);
+        return List.of();
     }
 
     /**
@@ -159,22 +168,47 @@ public final class SpecActions {
     }
 
     /** Splits a branch. In the empty state, it stops at the first choice that depends on the state. */
-    private List<Branch> split(Branch branch, TLCState state, Consumer<Call> entered) {
-        boolean isInAction = branch.calls.size() > 1;
-        if (!leadsToAction(branch.formula, isInAction)) {
+    private List<Branch> split(Branch branch, TLCState state, Consumer<List<Call>> entered) {
+        if (!leadsToAction(branch.formula, branch.isInAction())) {
             return List.of(new Branch(branch.formula, branch.context, branch.calls, branch.within, action(branch)));
         } else if (state == TLCState.Empty && needsState(branch)) {
             return List.of(branch);
         } else if (definition(branch.formula) != null) {
             Branch body = call(branch, (OpApplNode) branch.formula, state);
-            entered.accept(body.last());
+            entered.accept(body.calls);
             return split(body, state, entered);
         }
         List<Branch> found = new ArrayList<>();
-        for (SemanticNode part : parts(branch.formula, isInAction)) {
-            enter(branch, part, state).forEach(inner -> found.addAll(split(inner, state, entered)));
+        for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
+            for (Branch inner : enter(branch, part, state)) {
+                if (state == TLCState.Empty || isReached(branch, inner, state)) {
+                    found.addAll(split(inner, state, entered));
+                } else {
+                    skip(inner, state, entered);
+                }
+            }
         }
         return found;
+    }
+
+    /** Finds the calls in a branch that TLC does not reach in this state. */
+    private void skip(Branch branch, TLCState state, Consumer<List<Call>> entered) {
+        OpDefNode definition = definition(branch.formula);
+        try {
+            if (definition == null && leadsToAction(branch.formula, branch.isInAction())) {
+                for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
+                    enter(branch, part, state).forEach(inner -> skip(inner, state, entered));
+                }
+            } else if (definition != null
+                    // Without its guards, a recursion need not end.
+                    && branch.calls.stream().noneMatch(call -> call.body.equals(definition.getBody()))) {
+                Branch body = call(branch, (OpApplNode) branch.formula, state);
+                entered.accept(body.calls);
+                skip(body, state, entered);
+            }
+        } catch (RuntimeException e) {
+            // The guard protects an expression such as Head(queue), so this state has no arguments for the call.
+        }
     }
 
     /** The branches for one part of a formula. */
@@ -189,12 +223,17 @@ public final class SpecActions {
         } else if (isConjunction(application)) {
             int index = Arrays.asList(application.getArgs()).indexOf(part);
             Conjunct within = new Conjunct(application, index, context, branch.within);
-            return state == TLCState.Empty || isAllowed(within, state)
-                    ? List.of(new Branch(part, context, branch.calls, within, null))
-                    : List.of();
+            return List.of(new Branch(part, context, branch.calls, within, null));
         }
-        boolean isTaken = !is(application, IF, CASE) || part.equals(selected(application, context, state));
-        return isTaken ? List.of(branch.of(part, context)) : List.of();
+        return List.of(branch.of(part, context));
+    }
+
+    /** Whether TLC gets from a branch to a part of it. */
+    private boolean isReached(Branch branch, Branch part, TLCState state) {
+        if (is(branch.formula, IF, CASE)) {
+            return part.formula.equals(selected((OpApplNode) branch.formula, branch.context, state));
+        }
+        return !isConjunction(branch.formula) || isAllowed(part.within, state);
     }
 
     /** The part that an IF or a CASE selects. Like TLC, this takes the first arm whose condition holds. */

@@ -33,7 +33,7 @@ import tlc2.value.impl.ValueEnumeration;
  * \in S}. A quantifier without primes is a guard, not a choice.
  *
  * <p>This class computes no steps. It takes a step that TLC has found, and says which choices lead to it. Without a
- * step, it ignores the guards, and so finds the choices that are possible but may be disabled.
+ * step, it ignores guards and conditions, and so finds the choices that are possible but may be disabled.
  */
 public final class SpecChoices {
     /** One way, on which nothing is chosen. */
@@ -80,10 +80,13 @@ public final class SpecChoices {
         try {
             return switch (application.getOperator().getName().toString()) {
                 case "$ConjList", "\\land" -> all(parts, context);
-                case "$DisjList", "\\lor" -> any(parts, context);
-                case "$IfThenElse" -> ways(parts[isTrue(parts[0], context) ? 1 : 2], context);
-                case "=>" -> isTrue(parts[0], context) ? ways(parts[1], context) : NO_CHOICE;
-                case "$Case" -> ways(arm(parts, context), context);
+                case "$DisjList", "\\lor" -> any(List.of(parts), context);
+                case "$IfThenElse" ->
+                    hasStep()
+                            ? ways(parts[isTrue(parts[0], context) ? 1 : 2], context)
+                            : any(List.of(parts[1], parts[2]), context);
+                case "=>" -> !hasStep() || isTrue(parts[0], context) ? ways(parts[1], context) : NO_CHOICE;
+                case "$Case" -> any(arms(parts, context), context);
                 case "$BoundedExists" -> exists(application, context);
                 case "\\in" -> element(application, context);
                 default -> definition(application, context);
@@ -122,7 +125,7 @@ public final class SpecChoices {
         return ways;
     }
 
-    private Set<List<Choice>> any(SemanticNode[] disjuncts, Context context) {
+    private Set<List<Choice>> any(List<SemanticNode> disjuncts, Context context) {
         Set<List<Choice>> ways = new LinkedHashSet<>();
         for (SemanticNode disjunct : disjuncts) {
             ways.addAll(ways(disjunct, context));
@@ -130,13 +133,14 @@ public final class SpecChoices {
         return ways;
     }
 
-    /** The first arm of a CASE whose condition holds, as in TLC. */
-    private SemanticNode arm(SemanticNode[] arms, Context context) {
+    /** The first arm of a CASE whose condition holds, as in TLC. Without a step, all arms. */
+    private List<SemanticNode> arms(SemanticNode[] arms, Context context) {
         return Stream.of(arms)
                 .map(arm -> ((OpApplNode) arm).getArgs())
-                .filter(arm -> arm[0] == null || isTrue(arm[0], context))
-                .findFirst()
-                .orElseThrow()[1];
+                .filter(arm -> !hasStep() || arm[0] == null || isTrue(arm[0], context))
+                .limit(hasStep() ? 1 : arms.length)
+                .<SemanticNode>map(arm -> arm[1])
+                .toList();
     }
 
     private Set<List<Choice>> exists(OpApplNode quantifier, Context context) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -152,50 +153,28 @@ final class GraphEvaluator implements SpecGraph {
                 formulas.computeIfAbsent(call, first -> new ArrayList<>()).add(formula);
                 return call;
             });
-            Set<List<Call>> entered = new LinkedHashSet<>();
-            for (Branch branch : branches(before, named, entered)) {
-                List<Call> calls = branch.calls().stream().map(named).toList();
-                List<GraphState> successors = actions.successors(branch, before);
-                if (successors.isEmpty()) {
-                    disabled.add(calls);
+            Consumer<List<SpecActions.Call>> entered =
+                    calls -> disabled.add(calls.stream().map(named).toList());
+            for (Branch open : actions.branches()) {
+                if (open.calls().size() > 1) {
+                    entered.accept(open.calls());
                 }
-                for (GraphState to : successors) {
-                    State after = stateOf(to, from);
-                    steps.add(new Step(calls, after, spec.isWithinModel(before, new GraphState(after.tlc()))));
+                for (Branch branch : actions.branches(open, before, entered)) {
+                    List<Call> calls = branch.calls().stream().map(named).toList();
+                    disabled.add(calls);
+                    for (GraphState to : actions.successors(branch, before)) {
+                        State after = stateOf(to, from);
+                        steps.add(new Step(calls, after, spec.isWithinModel(before, new GraphState(after.tlc()))));
+                    }
                 }
             }
-            steps.forEach(step -> disabled.remove(step.calls()));
-            entered.removeIf(calls ->
-                    steps.stream().anyMatch(step -> step.calls().contains(calls.get(calls.size() - 1))));
-            disabled.addAll(entered);
+            for (Step step : steps) {
+                for (int length = 1; length <= step.calls().size(); length++) {
+                    disabled.remove(step.calls().subList(0, length));
+                }
+            }
             return new Found(state, List.copyOf(steps), List.copyOf(disabled), formulas);
         });
-    }
-
-    /**
-     * The branches in a state.
-     *
-     * @param entered receives the actions that may have no branch, because a guard is false or a set is empty
-     */
-    private List<Branch> branches(GraphState state, Function<SpecActions.Call, Call> named, Set<List<Call>> entered) {
-        List<Branch> found = new ArrayList<>();
-        for (Branch open : actions.branches()) {
-            Set<SpecActions.Call> unused = Collections.newSetFromMap(new IdentityHashMap<>());
-            List<SpecActions.Call> inner = new ArrayList<>();
-            List<Branch> branches = actions.branches(open, state, inner::add);
-            unused.addAll(inner);
-            branches.forEach(branch -> branch.calls().forEach(unused::remove));
-            if (branches.isEmpty() && open.calls().size() > 1) {
-                entered.add(open.calls().stream().map(named).toList());
-            }
-            inner.stream()
-                    .filter(unused::contains)
-                    .forEach(call -> entered.add(Stream.concat(open.calls().stream(), Stream.of(call))
-                            .map(named)
-                            .toList()));
-            found.addAll(branches);
-        }
-        return found;
     }
 
     @Override

@@ -1,0 +1,139 @@
+package dev.quorate.toolkit.driver;
+
+import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
+import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.spec;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Code that lacks a guard must fail, however the spec has written that guard. */
+@SuppressWarnings({"unused", "SameNameButDifferent"}) // The toolkit finds the methods and records by their names.
+class GuardsTest {
+    private static final String TILL = """
+            VARIABLES open, n
+            Init == open = TRUE /\\ n = 0
+            Shut == open /\\ open' = FALSE /\\ UNCHANGED n
+            Sum(c) == n + c <= 2 /\\ n' = n + c /\\ UNCHANGED open
+            """;
+
+    /** Ways to say that {@code ACTION} needs {@code open}. */
+    private static final List<String> GUARDS = List.of(
+            "open /\\ ACTION",
+            "ACTION /\\ open",
+            "IF open THEN ACTION ELSE FALSE",
+            "IF ~open THEN UNCHANGED <<open, n>> ELSE ACTION",
+            "CASE ~open -> FALSE [] OTHER -> ACTION",
+            "LET is == open IN is /\\ (IF n >= 0 THEN ACTION ELSE FALSE)");
+
+    @TempDir
+    private Path folder;
+
+    static class Till {
+        record State(boolean open, int n) {}
+
+        boolean open = true;
+        int n;
+
+        void shut() {
+            open = false;
+        }
+
+        void add(int c) {
+            n += open && n + c <= 2 ? c : 0;
+        }
+
+        State state() {
+            return new State(open, n);
+        }
+    }
+
+    static final class NeverShut extends Till {
+        @Override
+        void add(int c) {
+            n += n + c <= 2 ? c : 0;
+        }
+    }
+
+    /** Each guard around and inside a choice, which does or does not depend on the state, in Next or in the action. */
+    static Stream<String> definitions() {
+        return GUARDS.stream()
+                .map(guard -> "(" + guard + ")")
+                .flatMap(guard -> Stream.of("1..2", "1..(2 - n)")
+                        .flatMap(set -> Stream.of(
+                                guard.replace("ACTION", "(\\E c \\in " + set + " : Add(c))"),
+                                "\\E c \\in " + set + " : " + guard.replace("ACTION", "Add(c)"))))
+                .flatMap(choice -> Stream.of(
+                        "Add(c) == c > 0 /\\ Sum(c)\nNext == Shut \\/ " + choice,
+                        "Add == " + choice.replace("Add(c)", "(c > 0 /\\ Sum(c))") + "\nNext == Shut \\/ Add"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("definitions")
+    void aMissingGuardIsFound(String definitions) {
+        Spec spec = spec(folder, TILL + definitions + "\n");
+        spec.isFollowedBy(Till::new);
+        assertHas("after Shut differs n", failure(spec, NeverShut::new));
+    }
+
+    @Test
+    void theReportNamesAnActionWhoseArgumentsAGuardTakesAway() {
+        String inTheSet = "Add(c) == c > 0 /\\ Sum(c)\nNext == Shut \\/ \\E c \\in {d \\in 1..2 : open} : Add(c)\n";
+        Report report = spec(folder, TILL + inTheSet).isFollowedBy(NeverShut::new);
+        assertEquals(Set.of("Add"), report.notTriedEverywhere());
+        assertHas("tried only with the arguments that each state offers: Add", report);
+    }
+
+    @Test
+    void aGuardMayProtectAnArgumentOrSelectItsType() {
+        class Inbox {
+            record Up(int by) {}
+
+            record Reset(boolean hard) {}
+
+            record State(int n) {}
+
+            int n;
+
+            void up(Up message) {
+                n += message.by();
+            }
+
+            void reset(Reset message) {
+                n = 0;
+            }
+
+            State state() {
+                return new State(n);
+            }
+        }
+        Report report = spec(folder, """
+                VARIABLES inbox, n
+                Messages == <<[by |-> 2], [hard |-> TRUE]>>
+                Init == inbox = 1 /\\ n = 0
+                Up(m) == n' = n + m.by /\\ inbox' = inbox + 1
+                Reset(m) == n' = 0 /\\ inbox' = inbox + 1
+                Next == /\\ inbox <= 2
+                        /\\ LET m == Messages[inbox] IN IF "by" \\in DOMAIN m THEN Up(m) ELSE Reset(m)
+                """).isFollowedBy(Inbox::new);
+        assertEquals(2, report.steps());
+    }
+
+    @Test
+    void aRecursionEndsWithoutItsGuard() {
+        String recursive = """
+                Add(c) == open /\\ Sum(c)
+                RECURSIVE From(_)
+                From(c) == IF c > 2 THEN Shut ELSE Add(c) \\/ From(c + 1) \\/ From(c + 2)
+                Next == From(1)
+                """;
+        spec(folder, TILL + recursive).isFollowedBy(Till::new);
+    }
+}
