@@ -3,6 +3,7 @@ package dev.quorate.zab.zookeeper;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
 import dev.quorate.zab.complete.Phase;
+import dev.quorate.zab.complete.Stage;
 import dev.quorate.zab.election.Message.Notification;
 import dev.quorate.zab.election.Node;
 import dev.quorate.zab.election.Stand;
@@ -27,12 +28,12 @@ import java.util.Set;
  */
 public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int START = 0;
-    private static final int NOTIFY = 1;
+    static final int NOTIFY = 1;
     private static final int FINALIZE = 2;
     /** The number of the timer with which a follower waits for its leader. */
     public static final int TIMEOUT = 3;
 
-    private static final int QUORUM = 4;
+    static final int QUORUM = 4;
     private static final int ALIVE = 5;
     private static final int REPORT = 6;
 
@@ -62,6 +63,12 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
 
     /** The servers outside this one's clique. */
     private final Set<NodeId> ignored = new HashSet<>();
+
+    /**
+     * The servers whose last notification has said that they are looking. The election still has their earlier word
+     * that they lead, but to join them would only waste a timeout.
+     */
+    private final Set<NodeId> looking = new HashSet<>();
 
     /** Whether it leads or follows. It then answers the ignored servers, too: its leader may need them. */
     private boolean hasDecided;
@@ -206,11 +213,15 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         if (receive.message() instanceof Connectivity report && !reports.isEmpty()) {
             reports.get(reports.size() - 1).put(report.from(), report);
         }
-        return hasDecided
-                || !(receive.message() instanceof ServerMessage.ElectionMessage election
-                        && election.message() instanceof Notification m
-                        && m.state() == State.LOOKING
-                        && ignored.contains(m.from()));
+        if (receive.message() instanceof ServerMessage.ElectionMessage election
+                && election.message() instanceof Notification m) {
+            if (m.state() == State.LOOKING) {
+                looking.add(m.from());
+                return hasDecided || !ignored.contains(m.from());
+            }
+            looking.remove(m.from());
+        }
+        return true;
     }
 
     @Override
@@ -229,17 +240,31 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             case NOTIFY -> List.of(joinOrNotify(node, state));
             case FINALIZE -> List.of(new ServerEvent.Decide(node));
             case TIMEOUT -> List.of(new ServerEvent.GiveUp(node));
-            case QUORUM -> List.of(new ServerEvent.CheckQuorum(node));
+            case QUORUM ->
+                List.of(isDeserted(state) ? new ServerEvent.GiveUp(node) : new ServerEvent.CheckQuorum(node));
             case ALIVE -> alive(node, state);
             case REPORT -> List.of(report(node));
             default -> throw new IllegalArgumentException("no timer " + timer);
         };
     }
 
+    /**
+     * Whether a leader that is not yet established has a quorum only with servers that have just called.
+     *
+     * <p>Suppose that n3 synchronizes epoch 13, n1 has died, and n2 has accepted epoch 14. n2 calls, hangs up, and calls
+     * again. If n3 counted that as hearing from a quorum, it would stay, and could never be established.
+     */
+    private boolean isDeserted(ServerState leader) {
+        long answered = leader.zab().learners().values().stream()
+                .filter(learner -> learner.stage() != Stage.CONNECTED)
+                .count();
+        return leader.zab().phase() == Phase.SYNCHRONIZATION && 2 * (answered + 1) <= servers.size();
+    }
+
     /** Of several leaders, the one with the best vote is the most likely to stay. */
-    private static ServerEvent joinOrNotify(NodeId node, ServerState state) {
+    private ServerEvent joinOrNotify(NodeId node, ServerState state) {
         return state.election().outOfElection().stream()
-                .filter(stand -> stand.server().equals(stand.vote().leader()))
+                .filter(stand -> stand.server().equals(stand.vote().leader()) && !looking.contains(stand.server()))
                 .max(Comparator.comparing(Stand::vote))
                 .<ServerEvent>map(led -> new ServerEvent.Join(node, led.server()))
                 .orElse(new ServerEvent.SendNotifications(node));

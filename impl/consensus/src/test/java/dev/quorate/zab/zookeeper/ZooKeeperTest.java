@@ -6,7 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
+import dev.quorate.zab.Zxid;
+import dev.quorate.zab.complete.Learner;
+import dev.quorate.zab.complete.Node;
 import dev.quorate.zab.complete.Phase;
+import dev.quorate.zab.complete.Stage;
+import dev.quorate.zab.election.Message.Notification;
+import dev.quorate.zab.election.State;
+import dev.quorate.zab.election.Vote;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -61,5 +68,40 @@ class ZooKeeperTest {
         happens(new ServerEvent.KeepAlive(LEADER));
         deliver();
         assertTrue(servers.get(FOLLOWER).looks(), "the follower asks for what it has missed");
+    }
+
+    @Test
+    void aLeaderThatSynchronizesDoesNotCountAServerThatHasOnlyCalled() {
+        ServerState leader = servers.get(LEADER);
+        for (Stage stage : Stage.values()) {
+            Node zab = leader.zab()
+                    .withPhase(Phase.SYNCHRONIZATION)
+                    .withLearners(Map.of(FOLLOWER, new Learner(stage, Zxid.NONE)));
+            ServerState state = new ServerState(zab, leader.election(), leader.links());
+            assertEquals(
+                    List.of(
+                            stage == Stage.CONNECTED
+                                    ? new ServerEvent.GiveUp(LEADER)
+                                    : new ServerEvent.CheckQuorum(LEADER)),
+                    new ZabTiming(servers.keySet()).due(LEADER, ZabTiming.QUORUM, state));
+        }
+    }
+
+    @Test
+    void aServerDoesNotJoinALeaderThatHasSinceBegunToLook() {
+        Vote vote = servers.get(LEADER).election().vote().orElseThrow();
+        happens(new ServerEvent.GiveUp(FOLLOWER));
+        ZabTiming timing = new ZabTiming(servers.keySet());
+        for (State state : List.of(State.LEADING, State.LOOKING, State.LEADING)) {
+            Notification word = new Notification(LEADER, Set.of(FOLLOWER), state, 1, vote);
+            ServerEvent receipt = new ServerEvent.ReceiveMessage(FOLLOWER, new ServerMessage.ElectionMessage(word));
+            timing.takes(receipt, 0);
+            happens(receipt);
+            assertEquals(
+                    state == State.LEADING,
+                    timing.due(FOLLOWER, ZabTiming.NOTIFY, servers.get(FOLLOWER))
+                                    .get(0)
+                            instanceof ServerEvent.Join);
+        }
     }
 }
