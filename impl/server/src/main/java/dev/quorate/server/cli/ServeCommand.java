@@ -180,7 +180,8 @@ final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--trace",
             paramLabel = "FILE",
-            description = "Append every protocol step to this file, for `quorate conform SPEC FILE...`.")
+            description = "Append every protocol step to this file, for `quorate conform SPEC FILE...`. All servers"
+                    + " must do so from the founding of the cluster on, and none may be added.")
     private @Nullable Path trace;
 
     /** For tests, which are too short for the log of an ordinary server to be compacted. */
@@ -268,6 +269,7 @@ final class ServeCommand implements Callable<Integer> {
         return Stream.of(
                         "--name",
                         "--log",
+                        "--memory",
                         "--quota",
                         "--compact-every",
                         "--zookeeper-superuser",
@@ -428,17 +430,17 @@ final class ServeCommand implements Callable<Integer> {
         server.etcdAddress().ifPresent(at -> say("etcd's clients can connect to %s", Addresses.text(at)));
         server.httpAddress().ifPresent(at -> say("watch the cluster at http://%s/", Addresses.text(at)));
         InetSocketAddress own = config.ownAddress();
-        if (config.bind().getAddress().isLoopbackAddress() && !isLoopback(own.getHostString())) {
+        if (config.bind().getAddress().isLoopbackAddress()
+                && !config.bind().getAddress().equals(addressOf(own))) {
             say(
-                    "WARNING: others cannot reach this server at %s, because it listens on 127.0.0.1; see --bind",
-                    Addresses.text(own));
+                    "WARNING: others cannot reach this server at %s, because it listens on %s; see --bind",
+                    Addresses.text(own), config.bind().getHostString());
         }
     }
 
-    /** Whether a host name refers only to this machine. A name that cannot be resolved here does not. */
-    private static boolean isLoopback(String host) {
-        InetAddress address = new InetSocketAddress(host, 0).getAddress();
-        return address != null && address.isLoopbackAddress();
+    /** What a host name resolves to here, if anything. On Debian, the machine's own name gives 127.0.1.1. */
+    private static @Nullable InetAddress addressOf(InetSocketAddress named) {
+        return new InetSocketAddress(named.getHostString(), 0).getAddress();
     }
 
     private static void stopWhenInputEnds() {
