@@ -10,6 +10,7 @@ import dev.quorate.server.members.Roster;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Replica;
+import dev.quorate.server.service.ClientMachine;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.server.zookeeper.TreeMachine;
 import java.net.InetSocketAddress;
@@ -111,6 +112,10 @@ public record ServerConfig(
 
     /** The protocol and state machine of this cluster. Servers and data folders of another kind are refused. */
     String kind() {
-        return new ClusterKind(protocol, etcd.isPresent() ? new EtcdMachine() : new TreeMachine()).name();
+        return new ClusterKind(protocol, machine()).name();
+    }
+
+    ClientMachine<?, ?, ?> machine() {
+        return etcd.isPresent() ? new EtcdMachine() : new TreeMachine();
     }
 }

@@ -247,7 +247,8 @@ public final class ServerParts {
     private <S, E, M> Replica<S, E, M> begin(Roster roster, ProtocolAdapter<S, E, M> adapter) {
         Member self = roster.entry(config.id());
         NodeId node = roster.node(config.id());
-        Tracer<S, E, M> tracer = config.tracing().tracer(node, adapter);
+        Tracer<S, E, M> tracer =
+                config.tracing().tracer(node, adapter, config.machine().name());
         if (self.isSuccessor() && storage.recovered().last() == 0) {
             if (!isFixed(adapter)) {
                 throw new DiskException("data folder " + config.data() + " was admitted by an earlier release, and has"

@@ -8,8 +8,8 @@ import java.util.Set;
 
 /** Records what the replica of a server does, for any protocol. */
 public interface Tracing {
-    /** Creates the tracer of a node. */
-    <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter);
+    /** Creates the tracer of a node, which runs the state machine of this name. */
+    <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter, String machine);
 
     /**
      * Opens trace files. Found by {@link java.util.ServiceLoader}, because a trace is written in the terms of a TLA+
@@ -28,7 +28,7 @@ public interface Tracing {
     static Tracing none() {
         return new Tracing() {
             @Override
-            public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter) {
+            public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter, String machine) {
                 return new Tracer<>() {};
             }
         };

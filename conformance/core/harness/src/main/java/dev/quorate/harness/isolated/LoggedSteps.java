@@ -79,7 +79,8 @@ final class LoggedSteps implements TraceSource {
 
     @Override
     public synchronized Object condensed(Object commands) {
-        if (!survey.header().constants().containsKey("Snapshots")) {
+        OptionalInt machine = constant("Snapshots");
+        if (machine.isEmpty()) {
             return commands;
         }
         List<Command> all = Arrays.stream(TlcValues.values(commands))
@@ -91,8 +92,8 @@ final class LoggedSteps implements TraceSource {
                     .orElseThrow(() -> new BadInputException(files.get(0)
                             + ": this is the log of a server; conformance/server must be on the class path")));
         }
-        return TlcMaker.of(
-                Value.sequence(List.of(Value.of(replay.get().reference(all).name()))));
+        return TlcMaker.of(Value.sequence(
+                List.of(Value.of(replay.get().reference(machine.getAsInt(), all).name()))));
     }
 
     @Override

@@ -11,7 +11,8 @@ public interface SnapshotReplay {
     /**
      * The command that refers to the state after some commands.
      *
+     * @param machine the number of the state machine, which is the constant {@code Snapshots} in the header of the log
      * @param commands all commands since the beginning, or an earlier result and the commands after it
      */
-    Command reference(List<Command> commands);
+    Command reference(int machine, List<Command> commands);
 }

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.cli;
 
+import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.verdict.Failure;
@@ -14,8 +15,10 @@ import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.suite.cli.Console;
 import dev.quorate.suite.cli.Inputs;
 import dev.quorate.suite.cli.JsonReport;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -72,6 +75,17 @@ final class ReplicaSimulations {
         return new ClusterSimulation.Options(traced, Fingerprint.pair(options.seed(), run), options.profile());
     }
 
+    /** A server would append to them. */
+    private void deleteOldLogs() {
+        for (Path file : traced.logs().values().stream().flatMap(List::stream).toList()) {
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                throw AtomicFile.unwritable(file, e);
+            }
+        }
+    }
+
     /** Simulates all runs, and prints the result. */
     int run(Optional<Path> history, JsonReport report) {
         long start = System.nanoTime();
@@ -79,6 +93,7 @@ final class ReplicaSimulations {
         console.line(
                 "simulate: %s, %d whole servers, profile %s, seed %d",
                 protocol, options.nodes(), profile, options.seed());
+        logs.ifPresent(folder -> deleteOldLogs());
         Map<String, Long> counts = new TreeMap<>();
         Optional<Failure> failure = Optional.empty();
         long runs = 0;

@@ -76,7 +76,7 @@ final class Durability implements Tracing {
     }
 
     @Override
-    public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter) {
+    public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter, String machine) {
         ProtocolSpecs<S, E, M> specs = new ProtocolSpecs<>(adapter);
         return new Tracer<>() {
             private boolean hasStarted;

@@ -18,8 +18,8 @@ import java.util.function.Function;
  */
 record LogTracing(List<NodeId> nodes, Function<NodeId, Path> file) implements Tracing {
     @Override
-    public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter) {
-        return new SpecTracer<>(node, nodes, adapter, file.apply(NodeNames.server(node)));
+    public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter, String machine) {
+        return new SpecTracer<>(node, nodes, adapter, machine, file.apply(NodeNames.server(node)));
     }
 
     /** Makes this module's log available to the server. */

@@ -1,9 +1,11 @@
 package dev.quorate.conformance.server.tracing;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ProtocolStep;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.log.LogHeader;
+import dev.quorate.server.UsageException;
 import dev.quorate.server.replica.ProtocolAdapter;
 import dev.quorate.server.replica.Tracer;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
     private final List<NodeId> nodes;
     private final ProtocolAdapter<S, E, M> adapter;
     private final ProtocolSpecs<S, E, M> specs;
+    private final String machine;
     private final Path file;
     private final Map<String, ReplicaLog<Object, Object, Object>> logs = new LinkedHashMap<>();
 
@@ -36,9 +39,11 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
      * Creates a tracer.
      *
      * @param nodes all replicas of the cluster
+     * @param machine the name of the state machine
      * @param file the log for the protocol's first spec; see {@link #file(ProtocolSpecs, Path, String)}
      */
-    SpecTracer(NodeId self, List<NodeId> nodes, ProtocolAdapter<S, E, M> adapter, Path file) {
+    SpecTracer(NodeId self, List<NodeId> nodes, ProtocolAdapter<S, E, M> adapter, String machine, Path file) {
+        this.machine = machine;
         this.self = self;
         this.nodes = nodes;
         this.adapter = adapter;
@@ -76,11 +81,16 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
         logs.values().forEach(ReplicaLog::close);
         Map<String, Integer> constants = new TreeMap<>(adapter.constants());
         // A log refers to snapshots, instead of containing them.
-        constants.put("Snapshots", 1);
+        constants.put("Snapshots", MachineReplay.number(machine));
         new TreeMap<>(specs.states(state)).forEach((spec, initial) -> {
             LogHeader header = new LogHeader(spec, nodes, spec.equals(specs.first()) ? constants : Map.of());
-            ReplicaLog<Object, Object, Object> log =
-                    ReplicaLog.open(binding(spec), self, header, file(specs, file, spec), position);
+            ReplicaLog<Object, Object, Object> log;
+            try {
+                log = ReplicaLog.open(binding(spec), self, header, file(specs, file, spec), position);
+            } catch (BadInputException e) {
+                // The server does not know the checker's exception, and would take it for a bug.
+                throw new UsageException(e.getMessage(), e);
+            }
             if (log.isNew()) {
                 log.started(initial);
             }

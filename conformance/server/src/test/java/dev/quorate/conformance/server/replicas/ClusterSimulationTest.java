@@ -139,11 +139,12 @@ class ClusterSimulationTest {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
-    void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, @TempDir Path folder) throws IOException {
+    @CsvSource({"raft, 0", "multi-paxos, 0", "zab, 0", "raft, 1"})
+    void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, int zooKeeper, @TempDir Path folder)
+            throws IOException {
         String newDisk = protocol.equals("raft") ? "ChangeMembership" : "Replace";
         List<String> wanted = List.of("Restart", "LoseTail", newDisk, "Compact", "ReadIndex");
-        TracedProtocol held = firstRunWith(wanted, protocol, folder);
+        TracedProtocol held = firstRunWith(wanted, protocol, zooKeeper, folder);
         Map<String, Long> events = new HashMap<>();
         held.logs().forEach((spec, files) -> {
             Validation validation =
@@ -154,10 +155,11 @@ class ClusterSimulationTest {
         assertTrue(events.keySet().containsAll(wanted), events::toString);
     }
 
-    private static TracedProtocol firstRunWith(List<String> events, String protocol, Path folder) throws IOException {
+    private static TracedProtocol firstRunWith(List<String> events, String protocol, int zooKeeper, Path folder)
+            throws IOException {
         Profile profile = ServerProfiles.CHAOS
                 .with(Setting.LOST_DISKS, 0.2)
-                .with(ServerSettings.ZOOKEEPER, 0)
+                .with(ServerSettings.ZOOKEEPER, zooKeeper)
                 .with(ServerSettings.AT_LEADER, 0.5)
                 .with(ServerSettings.FSYNC, 100);
         for (int seed = 1; seed <= 30; seed++) {
