@@ -1,5 +1,6 @@
 package dev.quorate.harness.check;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ClientService;
@@ -62,12 +63,17 @@ public record Simulated(
             Optional<Consistency> asked,
             Path output,
             Consumer<String> progress) {
+        World<S, E, M, ?> world = binding.world(options.constants());
+        if (asked.equals(Optional.of(Consistency.SEQUENTIAL))
+                && world.simulation().service() instanceof ClientService.Register) {
+            throw new BadInputException("--consistency sequential needs a version in each answer, and %s has none"
+                    .formatted(binding.spec()));
+        }
         HistoryObserver<S, E, M> clients =
                 new HistoryObserver<>(record.map(Path::toString).orElse("the history"));
         Result result = simulate(binding, options, clients, log, progress);
         record.ifPresent(file -> HistoryWriter.write(clients.history(), file));
         progress.accept("checking the clients' history");
-        World<S, E, M, ?> world = binding.world(options.constants());
         Optional<Consistency> consistency = asked.or(() -> promised(world, options.reads()));
         // A gross bug shows before the first request of a client.
         boolean hasHistory =

@@ -34,6 +34,9 @@ interface Frontend<S, E> {
 
     /** Receives the answer to a request. */
     interface Reply {
+        /** For a store that does not number its versions. */
+        long NO_VERSION = -1;
+
         /**
          * Sends the answer.
          *

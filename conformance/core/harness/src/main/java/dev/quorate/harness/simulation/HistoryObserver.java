@@ -56,7 +56,11 @@ public final class HistoryObserver<S, E, M> implements Observer<S, E, M> {
         Object returned = operation instanceof Operation.Get || !outcome.done()
                 ? outcome.value().map(Long::valueOf)
                 : argument(operation);
-        history.ok(number(process), returned, Math.addExact(Math.multiplyExact(run, VERSIONS_OF_A_RUN), version));
+        if (version == Frontend.Reply.NO_VERSION) {
+            history.ok(number(process), returned);
+        } else {
+            history.ok(number(process), returned, Math.addExact(Math.multiplyExact(run, VERSIONS_OF_A_RUN), version));
+        }
     }
 
     /** The name that a history has for an operation. */

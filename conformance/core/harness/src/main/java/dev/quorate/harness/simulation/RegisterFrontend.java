@@ -68,7 +68,7 @@ final class RegisterFrontend<S, E> implements Frontend<S, E> {
             asked.set(node, Optional.empty());
             Optional<String> value =
                     open.get().operation instanceof Get ? answer.get().value().map(written::get) : Optional.empty();
-            open.get().reply.send(new Done(1, new Outcome(true, value)), 0);
+            open.get().reply.send(new Done(1, new Outcome(true, value)), Reply.NO_VERSION);
         }
     }
 

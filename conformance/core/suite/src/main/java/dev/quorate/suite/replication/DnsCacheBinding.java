@@ -1,5 +1,6 @@
 package dev.quorate.suite.replication;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.Binding;
@@ -23,6 +24,9 @@ public final class DnsCacheBinding extends Binding<Node, Event, Message> {
             NodeId authority = authority(constants);
             Set<NodeId> resolvers = new TreeSet<>(constants.role("Resolver"));
             resolvers.remove(authority);
+            if (resolvers.isEmpty()) {
+                throw new BadInputException("dns-cache needs at least two nodes: the authority and a resolver");
+            }
             return new DnsCache(authority, resolvers, ttl(constants));
         });
     }

@@ -85,6 +85,11 @@ class SimulateCommandTest {
                 0, simulateReads("multi-paxos-complete", "local", "--steps", "50000"), "sequentially consistent: ok");
     }
 
+    @Test
+    void aRegisterHasNoVersionsToCheckItsOrderBy() {
+        assertEnds(2, run("simulate", "abd", "--consistency", "sequential"), "abd has none");
+    }
+
     @Tag("long")
     @Test
     void readsFromAnyNodeAreNotSequentiallyConsistent() {
