@@ -5,6 +5,7 @@ import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and generates values of the variable {@code event}. */
 public final class Events {
@@ -55,21 +57,35 @@ public final class Events {
      * of the message, such as its sender, still does.
      */
     public static Function<Value, List<Value>> receipts(List<Value> events, Value node) {
-        List<UnaryOperator<Value>> receipts = new ArrayList<>();
-        for (List<Value> same : byType(events, true)) {
-            Map<String, String> repeated = repeated(same);
-            for (Map<String, Value> fields : combinations(arguments(same, node, repeated.keySet()))) {
-                receipts.add(message -> {
-                    Map<String, Value> event = new TreeMap<>(fields);
-                    event.put(MESSAGE, message);
-                    repeated.forEach(
-                            (name, source) -> message.field(source).ifPresent(value -> event.put(name, value)));
-                    return Value.record(event);
-                });
-            }
-        }
-        return message ->
-                receipts.stream().map(receipt -> receipt.apply(message)).toList();
+        Collection<List<Value>> byType = byType(events, true);
+        Map<Optional<String>, List<UnaryOperator<Value>>> known = new HashMap<>();
+        return message -> known
+                .computeIfAbsent(
+                        typeOf(message),
+                        type -> byType.stream()
+                                .flatMap(same -> receiptsLike(withMessageOf(type, same), node))
+                                .toList())
+                .stream()
+                .map(receipt -> receipt.apply(message))
+                .toList();
+    }
+
+    /** The events with this type of message, because an argument may matter for only some types. Or else all. */
+    private static List<Value> withMessageOf(Optional<String> type, List<Value> events) {
+        List<Value> found = events.stream()
+                .filter(event -> typeOf(Words.fields(event).get(MESSAGE)).equals(type))
+                .toList();
+        return found.isEmpty() ? events : found;
+    }
+
+    private static Stream<UnaryOperator<Value>> receiptsLike(List<Value> events, Value node) {
+        Map<String, String> repeated = repeated(events);
+        return combinations(arguments(events, node, repeated.keySet())).stream().map(fields -> message -> {
+            Map<String, Value> event = new TreeMap<>(fields);
+            event.put(MESSAGE, message);
+            repeated.forEach((name, source) -> message.field(source).ifPresent(value -> event.put(name, value)));
+            return Value.record(event);
+        });
     }
 
     private static Collection<List<Value>> byType(List<Value> events, boolean withMessage) {

@@ -19,14 +19,14 @@ public final class Words {
         Value node = fields.get("node");
         String type = fields.containsKey("type") ? text(fields.get("type")) : "?";
         Value message = fields.get("message");
-        if (message != null) {
-            String what = message(message, true);
-            return node == null ? "the network: " + type + " " + what : text(node) + " receives " + what;
-        }
         String arguments = fields.entrySet().stream()
-                .filter(field -> !List.of("type", "node", "rewrites").contains(field.getKey()))
+                .filter(field -> !List.of("type", "node", "message", "rewrites").contains(field.getKey()))
                 .map(field -> " " + field.getKey() + " " + text(field.getValue()))
                 .collect(Collectors.joining());
+        if (message != null) {
+            String what = message(message, true) + (arguments.isEmpty() ? "" : ", with" + arguments);
+            return node == null ? "the network: " + type + " " + what : text(node) + " receives " + what;
+        }
         return (node == null ? "" : text(node) + ": ") + type + arguments;
     }
 

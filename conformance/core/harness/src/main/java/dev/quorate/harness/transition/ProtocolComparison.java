@@ -175,7 +175,7 @@ final class ProtocolComparison {
         try {
             return code.isFor(arrival.message(), arrival.node());
         } catch (RuntimeException e) {
-            // The message does not fit the types of the code. The step with it will fail and say so.
+            // The message does not fit the types of the code. The step that sends it has failed, and says so.
             return true;
         }
     }

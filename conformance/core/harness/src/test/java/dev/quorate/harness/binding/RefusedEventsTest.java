@@ -86,6 +86,7 @@ class RefusedEventsTest {
     void aMessageIsTriedWithTheOtherArgumentsOfItsEvent() {
         String story =
                 assertThrows(AssertionError.class, () -> check(new Ping(false))).getMessage();
+        assertTrue(story.contains(", with now 1"), story);
         assertTrue(story.contains("heard: the spec 2, the code 1"), story);
     }
 
