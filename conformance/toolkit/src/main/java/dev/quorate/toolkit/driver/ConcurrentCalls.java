@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jetbrains.kotlinx.lincheck.Actor;
 import org.jetbrains.kotlinx.lincheck.CTestStructure;
@@ -72,14 +71,23 @@ final class ConcurrentCalls {
     private int interleavings;
     private int budget;
     private Contest contest;
+
+    /** The calls of the current race, as Lincheck got them. */
     private List<List<Actor>> threads;
+
     private Run run;
 
     /** The events of that run before the threads began. */
-    private List<Done> before;
+    private List<Done> before = List.of();
 
     /** What went wrong, without the interleaving; null as long as all is well. */
     private Failure failure;
+
+    /** What went wrong while an instance was made ready for the threads, or null. */
+    private Divergence beforeThreads;
+
+    /** The steps that followed the threads when it went wrong. The control takes the same. */
+    private List<Event> afterFailure = List.of();
 
     /** Ends Lincheck's work. */
     private static final class Finished extends RuntimeException {
@@ -160,12 +168,10 @@ final class ConcurrentCalls {
         synchronized (ConcurrentCalls.class) {
             current = this;
             try {
-                setting.watch().over(() -> PASSES.forEach(this::make), Divergence::hanging);
+                setting.watch().over(() -> PASSES.forEach(this::tryRaces), Divergence::hanging);
             } finally {
                 current = null;
-                if (run != null) {
-                    run.abandon();
-                }
+                abandon();
             }
         }
         return covered()
@@ -186,7 +192,7 @@ final class ConcurrentCalls {
         }
     }
 
-    private void make(Pass pass) {
+    private void tryRaces(Pass pass) {
         try {
             callLincheck(best, pass);
         } catch (ConformanceError e) {
@@ -200,9 +206,9 @@ final class ConcurrentCalls {
      * failure comes from what Lincheck changes, and not from a race.
      */
     private void refuseIfItFailsAlone(Race race) {
-        run.abandon();
-        run = null;
+        abandon();
         failure = null;
+        beforeThreads = null;
         List<Race> alone = Contest.orders(race.one(), race.other()).stream()
                 .map(order -> new Race(race.place(), race.kind(), order, List.of()))
                 .toList();
@@ -212,9 +218,10 @@ final class ConcurrentCalls {
             throw new BadInputException(
                     ("underThreads() cannot judge %s: under Lincheck, %s fails even with one thread. Lincheck does not"
                                     + " support code that depends on threads of its own, on the calling thread, on the"
-                                    + " clock, on static fields, or on identity hash codes, as a map with enums as keys does")
+                                    + " clock, on static fields, on loops of over %,d rounds, or on identity hash codes,"
+                                    + " as a map with enums as keys does")
                             .formatted(
-                                    setting.code().name(), calls(contest.race().one())),
+                                    setting.code().name(), calls(contest.race().one()), LONGEST_LOOP),
                     e);
         }
     }
@@ -247,27 +254,30 @@ final class ConcurrentCalls {
                         "underThreads() cannot repeat an interleaving: the code must do the same each time", e);
             }
             throw e;
+        } catch (Exception e) {
+            if (beforeThreads == null) {
+                throw e;
+            }
+            throw new ConformanceError("\n" + story(beforeThreads.getMessage(), List.of()), beforeThreads.getCause());
         }
     }
 
     /**
      * In the code that Lincheck watches, an enum has the hash code 0. A thread would not find what was put into a map
-     * before it began. So Lincheck must not watch where the JDK's collections ask for a hash code.
+     * before it began. So Lincheck must not watch where the JDK's collections ask for a hash code. A {@code
+     * ConcurrentHashMap} does that in the same methods that lock it, so there the control must catch it.
      */
     private static ModelCheckingOptions withTrueHashCodes(ModelCheckingOptions options) {
         return options.addGuarantee(forClasses(name -> name.startsWith("java.util."))
-                        .methods("hash", "hashCode", "probe")
-                        .ignore())
-                .addGuarantee(forClasses(ConcurrentHashMap.class.getName())
-                        .methods("get", "putVal", "replaceNode")
-                        .treatAsAtomic());
+                .methods("hash", "hashCode", "probe")
+                .ignore());
     }
 
     /** The calls of the two threads in the next race. */
     private List<List<Actor>> next() {
         while (left.hasNext() && interleavings < budget) {
             end();
-            contest = new Contest(setting, left.next());
+            contest = new Contest(setting, left.next(), afterFailure);
             if (contest.rehearse()) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));
@@ -280,14 +290,27 @@ final class ConcurrentCalls {
 
     /** Creates an instance, and takes it to the place of the race. Lincheck does not watch this, so it is fast. */
     private Object begin() {
-        end();
-        run = new Run(setting, contest.race().place().initial());
-        run.walkTo(contest.race().place());
+        try {
+            end();
+            run = new Run(setting, contest.race().place().initial());
+            run.walkTo(contest.race().place());
+        } catch (Divergence e) {
+            // Lincheck would wrap it.
+            beforeThreads = e;
+            throw e;
+        }
         before = List.copyOf(run.events());
         if (!tried.contains(contest.race())) {
             unwatched.addAll(Unwatched.in(run.instance()));
         }
         return run.instance();
+    }
+
+    private void abandon() {
+        if (run != null) {
+            run.abandon();
+            run = null;
+        }
     }
 
     private void end() {
@@ -313,6 +336,7 @@ final class ConcurrentCalls {
         Optional<Divergence> wrong = contest.judge(run, one, other);
         if (wrong.isPresent()) {
             List<Done> events = wrong.get().events();
+            afterFailure = events.stream().skip(before.size()).map(Done::event).toList();
             failure = story(wrong.get().getMessage(), events.subList(before.size(), events.size()))
                     .differs(wrong.get().differences());
         }

@@ -26,6 +26,9 @@ final class Contest {
     private final Race race;
     private final Random random = new Random(0);
 
+    /** The steps after the threads; empty for random ones. */
+    private final List<Event> afterwards;
+
     /**
      * The calls that a refinement ignores even without a second thread. Any other that has no effect is a lost update.
      */
@@ -43,7 +46,8 @@ final class Contest {
      */
     record Made(Event event, Reply reply, int after) {}
 
-    Contest(Run.Setting setting, Race race) {
+    Contest(Run.Setting setting, Race race, List<Event> afterwards) {
+        this.afterwards = afterwards;
         this.setting = setting;
         this.race = race;
         moves = setting.moves();
@@ -69,9 +73,18 @@ final class Contest {
                     return false;
                 }
                 isTrusted &= run.doubts().size() == doubts;
+                repeatAfterwards(run);
             }
         }
         return true;
+    }
+
+    private void repeatAfterwards(Run run) {
+        for (Event event : afterwards) {
+            if (moves.isPossible(run.position(), event)) {
+                run.step(event);
+            }
+        }
     }
 
     private boolean copes(Run run, List<Event> order) {
@@ -124,10 +137,16 @@ final class Contest {
                 run.compare(ends(run, run.trusted(), one, other), () -> UNEXPLAINED);
             }
             run.arrive(ends(run, run.position(), one, other), () -> UNEXPLAINED);
-            for (int i = 0; i < AFTERWARDS && !moves.enabled(run.position()).isEmpty(); i++) {
+            repeatAfterwards(run);
+            for (int i = 0;
+                    i < AFTERWARDS
+                            && afterwards.isEmpty()
+                            && !moves.enabled(run.position()).isEmpty();
+                    i++) {
                 List<Event> enabled = List.copyOf(moves.enabled(run.position()));
                 run.step(enabled.get(random.nextInt(enabled.size())));
             }
+            run.close();
             return Optional.empty();
         } catch (Divergence e) {
             return Optional.of(e);

@@ -1,6 +1,6 @@
 package dev.quorate.toolkit.driver;
 
-import java.io.Closeable;
+import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.Buffer;
@@ -11,17 +11,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Finds the mutable objects of the JDK whose inside Lincheck does not watch. It only looks into {@code java.util}. */
 final class Unwatched {
     private static final List<Class<?>> TYPES =
-            List.of(StringBuilder.class, Buffer.class, Closeable.class, Format.class, MessageDigest.class);
+            List.of(StringBuilder.class, Buffer.class, ByteArrayOutputStream.class, Format.class, MessageDigest.class);
 
     private Unwatched() {}
 
@@ -35,9 +37,13 @@ final class Unwatched {
             if (isOfJdk(object.getClass()) && TYPES.stream().anyMatch(type -> type.isInstance(object))) {
                 found.add(object.getClass().getSimpleName());
             }
-            parts(object).stream()
-                    .filter(part -> part != null && seen.add(part))
-                    .forEach(left::add);
+            try {
+                parts(object).stream()
+                        .filter(part -> part != null && seen.add(part))
+                        .forEach(left::add);
+            } catch (ConcurrentModificationException e) {
+                // A view that is out of date, which the code will not read again.
+            }
         }
         return found;
     }
@@ -45,6 +51,8 @@ final class Unwatched {
     private static Collection<?> parts(Object object) {
         if (object instanceof Object[] array) {
             return Arrays.asList(array);
+        } else if (object instanceof AtomicReference<?> reference) {
+            return Collections.singleton(reference.get());
         } else if (isOfJdk(object.getClass())) {
             return object instanceof Map<?, ?> map
                     ? map.values()
@@ -62,7 +70,7 @@ final class Unwatched {
                 }
             }
         }
-        return values;
+        return Collections.unmodifiableList(values);
     }
 
     private static boolean isOfJdk(Class<?> type) {

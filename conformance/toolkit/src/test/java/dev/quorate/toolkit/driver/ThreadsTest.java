@@ -13,6 +13,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -167,6 +169,30 @@ class ThreadsTest {
     }
 
     @Test
+    void theMethodsOfAConcurrentMapExcludeEachOther() {
+        class Tally {
+            record State(int x) {}
+
+            final Map<String, Integer> counts = new ConcurrentHashMap<>(Map.of("x", 0));
+
+            void inc() {
+                counts.merge("x", 1, (old, one) -> Math.min(old + one, 3));
+            }
+
+            void reset() {
+                counts.put("x", 0);
+            }
+
+            State state() {
+                return new State(counts.get("x"));
+            }
+        }
+        spec(folder, COUNTER.replace("Next == Inc", "Reset == x' = 0\nNext == Inc \\/ Reset"))
+                .underThreads()
+                .isFollowedBy(Tally::new);
+    }
+
+    @Test
     void whatLincheckCannotLookIntoIsFound() {
         record Log(Map<String, List<StringBuilder>> lines, Object more) {}
         Log log =
@@ -224,7 +250,7 @@ class ThreadsTest {
     static class Door {
         record State(Set<Person> inside) {}
 
-        final Set<Person> inside = ConcurrentHashMap.newKeySet();
+        final Set<Person> inside = Collections.synchronizedSet(new HashSet<>());
 
         boolean enter(Person person) {
             return inside.isEmpty() && inside.add(person);
