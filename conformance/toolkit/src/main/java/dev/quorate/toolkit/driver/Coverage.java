@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
 import dev.quorate.toolkit.driver.Run.Outcome;
@@ -25,6 +26,9 @@ import java.util.stream.Collectors;
 final class Coverage {
     private static final int MOST_DOUBTS = 10;
 
+    /** The most states in all places together. With hidden variables, any set of states can be a place. */
+    private static final int MOST_HELD = 3_000_000;
+
     private final Run.Setting setting;
     private final Moves moves;
     private final Map<Set<State>, Place> places = new HashMap<>();
@@ -36,6 +40,8 @@ final class Coverage {
     private final Map<Method, List<Doubt>> doubts = new LinkedHashMap<>();
 
     private final List<String> unfinished = new ArrayList<>();
+
+    private long held;
 
     /** A run that follows the spec only if the code has refused a step without showing it. */
     record Doubt(State initial, List<Event> events) {}
@@ -59,6 +65,14 @@ final class Coverage {
     Place add(Place place) {
         return places.computeIfAbsent(place.position, unknown -> {
             order.add(place);
+            held += place.position.size();
+            if (held > MOST_HELD) {
+                throw new BadInputException(("%s.state() leaves open too many states of the spec. Let it show more"
+                                + " of these variables, or take their initial values in the constructor: %s")
+                        .formatted(
+                                setting.code().name(),
+                                String.join(", ", setting.code().notCompared())));
+            }
             return place;
         });
     }

@@ -79,12 +79,13 @@ final class Fitting {
             return false;
         }
         String text = text(value);
-        boolean isUsual = ABSENT.contains(folded(text));
+        boolean isModelValue = value instanceof Value.ModelValue;
+        // NoOwner is nothing, but NoOp is a command.
+        boolean isUsual = ABSENT.contains(folded(text)) || (isModelValue && text.matches("No(?!_?O[pP]$)[A-Z_].*"));
         if (type instanceof Class<?> c && c.isEnum()) {
-            return constant(c, text).isEmpty() && (isUsual || value instanceof Value.ModelValue);
+            return isUsual && constant(c, text).isEmpty();
         }
-        boolean isText = type == String.class || isTextRecord(type);
-        return isUsual || (value instanceof Value.ModelValue && (!isText || text.matches("No[A-Z_].*")));
+        return isUsual || (isModelValue && type != String.class && !isTextRecord(type));
     }
 
     /** The type in an {@code Optional}; any other type itself. */

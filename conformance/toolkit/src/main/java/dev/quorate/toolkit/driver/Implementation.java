@@ -56,7 +56,7 @@ final class Implementation {
     private final Set<String> byParts = new TreeSet<>();
 
     /** For a part of an action that has a method: that action. */
-    private final Map<Action, Action> covered = new LinkedHashMap<>();
+    private final Map<Action, Action> hiddenBy = new LinkedHashMap<>();
 
     /** The methods that carry out actions. */
     private final Map<Method, Action> actions = new LinkedHashMap<>();
@@ -235,7 +235,7 @@ final class Implementation {
                 match(call, way, isEnabled).ifPresent(matches::add);
             }
             if (!matches.isEmpty()) {
-                named.subList(i + 1, named.size()).forEach(part -> covered.putIfAbsent(part.action(), call.action()));
+                named.subList(i + 1, named.size()).forEach(part -> hiddenBy.putIfAbsent(part.action(), call.action()));
                 if (isEnabled) {
                     named.subList(0, i)
                             .forEach(outer -> byParts.add(outer.action().name()));
@@ -254,6 +254,8 @@ final class Implementation {
 
     /** The actions that have no method, and that the methods of their parts carry out. */
     Set<String> byParts() {
+        // An instance, or an MC module, has the spec's Next as a part of its own.
+        byParts.removeIf(name -> name.equals("Next") || name.endsWith("!Next"));
         return byParts;
     }
 
@@ -401,7 +403,7 @@ final class Implementation {
      */
     void refuseMissing() {
         if (missing.isEmpty()) {
-            covered.forEach(this::refuseHidden);
+            hiddenBy.forEach(this::refuseHidden);
             return;
         }
         JavaSketch sketch = new JavaSketch();
@@ -416,8 +418,13 @@ final class Implementation {
                         String.join("\n    ", lines)));
     }
 
+    /** The methods that carry out no action. */
+    Stream<Method> unused() {
+        return methods.stream().filter(method -> !isPrivate(method) && !hasAction(method.getName()));
+    }
+
     private void refuseHidden(Action part, Action whole) {
-        if (!overloads(part).isEmpty() && !hasAction(part.simpleName())) {
+        if (methods(part.simpleName()).findAny().isPresent() && !hasAction(part.simpleName())) {
             throw new BadInputException(("%s has methods for both %s and its part %s, and the test can call only one."
                             + " Make the one private that it should not call")
                     .formatted(name(), whole.name(), part.name()));

@@ -111,7 +111,13 @@ final class JavaSketch {
                                 : type(field.getKey(), field.getValue()))
                         + " " + field.getKey())
                 .collect(Collectors.joining(", "));
-        records.put(type, "record " + type + "(" + components + ") {}");
-        return type;
+        // Two actions may use one name, such as m, for different records.
+        for (int i = 1; ; i++) {
+            String unique = type + (i == 1 ? "" : i);
+            String declaration = "record " + unique + "(" + components + ") {}";
+            if (records.computeIfAbsent(unique, first -> declaration).equals(declaration)) {
+                return unique;
+            }
+        }
     }
 }

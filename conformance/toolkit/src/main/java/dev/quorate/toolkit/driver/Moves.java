@@ -36,6 +36,14 @@ final class Moves {
     private final Set<State> inside = new LinkedHashSet<>();
     private final Map<State, Set<Event>> disabled = new HashMap<>();
 
+    /**
+     * The events that TLC does not reach in a state, because of a condition around them. That may also keep out
+     * senseless arguments. So such an event counts as disabled only if another state enables it.
+     */
+    private final Map<State, Set<Event>> unreached = new HashMap<>();
+
+    private final Set<Event> everEnabled = new HashSet<>();
+
     private final List<State> initial;
     private final Results results;
     private final List<String> excused;
@@ -112,11 +120,11 @@ final class Moves {
     /** The events that are possible in these states, but not enabled in any of them. */
     Set<Event> disabled(Set<State> position) {
         Set<Event> enabled = enabled(position);
-        if (position.size() == 1) {
-            return disabled.get(position.iterator().next());
-        }
         Set<Event> refused = new LinkedHashSet<>();
-        position.forEach(state -> refused.addAll(disabled.get(state)));
+        for (State state : position) {
+            refused.addAll(disabled.get(state));
+            unreached.get(state).stream().filter(everEnabled::contains).forEach(refused::add);
+        }
         refused.removeAll(enabled);
         return refused;
     }
@@ -124,8 +132,9 @@ final class Moves {
     /** Whether the arguments of an event are possible in these states. Only races call the code with others. */
     boolean isPossible(Set<State> position, Event event) {
         return position.stream()
-                .anyMatch(state ->
-                        from(state).containsKey(event) || disabled.get(state).contains(event));
+                .anyMatch(state -> from(state).containsKey(event)
+                        || disabled.get(state).contains(event)
+                        || (unreached.get(state).contains(event) && everEnabled.contains(event)));
     }
 
     /** The states to which the spec's steps for an event lead. */
@@ -210,20 +219,36 @@ final class Moves {
         return known.computeIfAbsent(state, unknown -> {
             Map<Event, Set<State>> steps = new LinkedHashMap<>();
             Set<List<Call>> possible = new LinkedHashSet<>();
+            Set<Call> moving = new HashSet<>();
             for (Step step : graph.steps(state)) {
                 add(state, step, steps);
                 possible.add(step.calls());
+                moving.addAll(step.to() == state ? List.of() : step.calls());
             }
+            everEnabled.addAll(steps.keySet());
             possible.addAll(graph.disabled(state));
-            Set<Event> refused = new LinkedHashSet<>();
-            for (List<Call> calls : possible) {
-                code.events(calls, call -> graph.choices(state, call, Optional.empty()), false)
-                        .forEach(match -> refused.add(match.event()));
-            }
-            refused.removeAll(steps.keySet());
-            disabled.put(state, refused);
+            Stream<Match> reached = matches(possible, call -> graph.choices(state, call, Optional.empty()));
+            disabled.put(state, others(reached, steps.keySet()));
+            possible.addAll(graph.unreached(state));
+            // Where an action does something, the code may ignore a choice that only another arm of an IF makes.
+            Stream<Match> all = matches(possible, call -> graph.choicesInEveryArm(state, call))
+                    .filter(match -> !moving.contains(match.call()));
+            unreached.put(
+                    state, others(all.filter(match -> !disabled.get(state).contains(match.event())), steps.keySet()));
             return steps;
         });
+    }
+
+    private Stream<Match> matches(Set<List<Call>> possible, Function<Call, List<Call>> choices) {
+        return possible.stream().flatMap(calls -> code.events(calls, choices, false).stream());
+    }
+
+    private static Set<Event> others(Stream<Match> matches, Set<Event> enabled) {
+        Set<Event> others = matches.map(Match::event)
+                .filter(event -> !enabled.contains(event))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        // There is one for each state, and most are empty.
+        return others.isEmpty() ? Set.of() : others;
     }
 
     private void add(State state, Step step, Map<Event, Set<State>> steps) {
@@ -320,6 +345,7 @@ final class Moves {
         known.forEach((state, steps) -> {
             all.addAll(steps.keySet());
             all.addAll(disabled.get(state));
+            all.addAll(unreached.get(state));
         });
         Set<Method> methods = new HashSet<>();
         for (Event event : all) {

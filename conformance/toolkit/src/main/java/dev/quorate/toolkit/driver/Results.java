@@ -214,6 +214,18 @@ final class Results {
      * @throws BadInputException if there are any
      */
     void refuseUnexplained() {
+        for (String name : code.unused().map(Method::getName).toList()) {
+            String action = Character.toUpperCase(name.charAt(0)) + name.substring(1);
+            if (graph.actions().stream().noneMatch(name::equalsIgnoreCase)
+                    && (named.getOrDefault(Fitting.folded(name), Optional.empty())
+                                    .isPresent()
+                            || (graph.arity(action).isPresent()
+                                    && graph.arity(action + "Result").isPresent()))) {
+                throw new BadInputException(
+                        "%s.%s was never called, so its result was not compared. Does Next lead to %s?"
+                                .formatted(code.name(), name, action));
+            }
+        }
         if (!unexplained.isEmpty()) {
             throw new BadInputException(unexplained.entrySet().stream()
                     .map(method -> advice(method.getKey(), method.getValue()))

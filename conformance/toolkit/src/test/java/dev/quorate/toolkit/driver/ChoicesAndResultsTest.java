@@ -220,7 +220,7 @@ class ChoicesAndResultsTest {
         }
 
         void turn(int n, int a, int b, int next) {
-            x = on && x == 0 && (next == n + a || next == n + 10 * b) ? next : x;
+            x = on && (next == n + a || next == n + 10 * b) ? next : x;
         }
 
         State state() {
@@ -254,9 +254,11 @@ class ChoicesAndResultsTest {
     @Test
     void aConstantOfAnEnumIsAValueWhateverItsName() {
         assertFalse(Fitting.isAbsent(Level.class, Value.of("empty")));
-        assertTrue(Fitting.isAbsent(Level.class, Value.model("Unknown")));
+        assertFalse(Fitting.isAbsent(Level.class, Value.model("Half")));
+        assertTrue(Fitting.isAbsent(Level.class, Value.model("NoLevel")));
         assertTrue(Fitting.isAbsent(String.class, Value.model("NoOwner")));
         assertFalse(Fitting.isAbsent(String.class, Value.model("Node1")));
+        assertFalse(Fitting.isAbsent(String.class, Value.model("NoOp")));
     }
 
     @Test

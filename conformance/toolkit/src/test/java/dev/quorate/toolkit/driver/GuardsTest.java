@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Code that lacks a guard must fail, however the spec has written that guard. */
 @SuppressWarnings({"unused", "SameNameButDifferent"}) // The toolkit finds the methods and records by their names.
@@ -124,6 +126,47 @@ class GuardsTest {
                         /\\ LET m == Messages[inbox] IN IF "by" \\in DOMAIN m THEN Up(m) ELSE Reset(m)
                 """).isFollowedBy(Inbox::new);
         assertEquals(2, report.steps());
+    }
+
+    @Test
+    void anArgumentThatOnlyItsGuardKeepsOutIsNotTried() {
+        class Strict extends Till {
+            @Override
+            void add(int c) {
+                super.add(Map.of(1, 1, 2, 2).get(c));
+            }
+        }
+        spec(folder, TILL + "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ (n < 2 /\\ Add(2 - n))\n")
+                .isFollowedBy(Strict::new);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Add(c) == Sum(c)\nNext == Shut \\/ (open /\\ \\E c \\in Coins : Add(c))",
+                "Add == open /\\ \\E c \\in Coins : Sum(c)\nNext == Shut \\/ Add"
+            })
+    void aGuardMayProtectAHugeSet(String definitions) {
+        String coins = "Coins == IF open THEN 1..2 ELSE 1..1000000000\n";
+        Report report = spec(folder, TILL + coins + definitions.replace("Sum(c)", "c > 0 /\\ Sum(c)") + "\n")
+                .isFollowedBy(Till::new);
+        assertEquals(Set.of("Add"), report.notTriedEverywhere());
+    }
+
+    @Test
+    void anOverloadMayIgnoreAChoiceThatThisArmDoesNotMake() {
+        class Overloaded extends Till {
+            void add() {
+                n = 0;
+            }
+
+            @Override
+            void add(int c) {
+                n = n == 0 ? c : 0;
+            }
+        }
+        String add = "Add == UNCHANGED open /\\ IF n = 0 THEN \\E c \\in 1..2 : n' = c ELSE n' = 0\n";
+        spec(folder, TILL + add + "Next == Shut \\/ Add\n").isFollowedBy(Overloaded::new);
     }
 
     @Test

@@ -136,6 +136,12 @@ class MethodsTest {
         assertHas("never carried out: Get", spec(folder, ACCOUNT).isFollowedBy(Account::new));
     }
 
+    @Test
+    void aReadThatNextLeavesOutIsRefused() {
+        class Wrong extends Account implements Reads {}
+        assertHas("get was never called", refusal(WITH_RESULT.replace("Next == Get \\/", "Next =="), Wrong::new));
+    }
+
     interface Reads {
         default int get() {
             return 42;

@@ -139,6 +139,12 @@ public interface SpecGraph extends AutoCloseable {
     List<List<Call>> disabled(State state);
 
     /**
+     * The same for the actions that TLC does not reach in a state, because of an IF, a CASE or a guard around them.
+     * Their arguments may make no sense, as in {@code leader # Nil /\ Beat(leader)}. Those from huge sets are left out.
+     */
+    List<List<Call>> unreached(State state);
+
+    /**
      * The choices within an action, as further arguments. For {@code Receive(n) == \E m \in msgs : …}, it returns
      * {@code Receive(n, m)} for each {@code m}. A choice is a name that {@code \E} binds around a formula with primes,
      * or the new value in {@code x' \in S}.
@@ -147,6 +153,9 @@ public interface SpecGraph extends AutoCloseable {
      * @param to the state that the choices must lead to; empty for all that are possible, even if they are disabled
      */
     List<Call> choices(State from, Call call, Optional<State> to);
+
+    /** All possible choices, also in those arms of an IF or a CASE that the state does not select. */
+    List<Call> choicesInEveryArm(State from, Call call);
 
     /** The names of the actions that consist of no other actions. */
     List<String> actions();

@@ -41,6 +41,9 @@ import util.UniqueString;
  * of {@code \E m \in messages : Receive(m)}, and the actions of {@code Next == (A \/ B) /\ C}.
  */
 public final class SpecActions {
+    /** How many values are looked at without their guards, at one time. A guard may protect a huge set. */
+    static final int MOST_UNGUARDED = 1_000;
+
     private static final String EXISTS = "$BoundedExists";
     private static final String IF = "$IfThenElse";
     private static final String CASE = "$Case";
@@ -55,6 +58,8 @@ public final class SpecActions {
 
     /** The branches, as far as they do not depend on the state. Made on demand: a bound may be too large for it. */
     private List<Branch> branches;
+
+    private int unguardedLeft;
 
     /** Stands for one conjunct of a conjunction, and has its own context. */
     private final FormalParamNode conjunct;
@@ -115,6 +120,10 @@ public final class SpecActions {
         conjunct = new FormalParamNode(
                 UniqueString.uniqueStringOf("Conjunct"), 0, tool.getRootModule().getTreeNode(), null, null);
         Action relation = tool.getNextStateSpec();
+        if (relation == null) {
+            throw new BadInputException(
+                    "the model has no steps: its configuration needs SPECIFICATION, or INIT and NEXT");
+        }
         OpDefNode definition = relation.getOpDef();
         // If the configuration file names the relation under NEXT, TLC keeps only the body of its definition.
         boolean isBody = definition != null && relation.pred.equals(definition.getBody());
@@ -135,7 +144,7 @@ public final class SpecActions {
     /** All branches, as far as they do not depend on the state. */
     public List<Branch> branches() {
         if (branches == null) {
-            branches = split(next, TLCState.Empty, calls -> {});
+            branches = split(next, TLCState.Empty, calls -> {}, calls -> {});
         }
         return branches;
     }
@@ -143,18 +152,21 @@ public final class SpecActions {
     /**
      * Makes the choices that depend on the state.
      *
-     * @param entered receives each call that the state has arguments for, together with the calls around it. That
-     *     includes the calls that a guard, an IF or a CASE disables
+     * @param entered receives each call on the way, together with the calls around it, also if it has no branch
+     * @param skipped receives the same for the calls that a guard, an IF or a CASE keeps TLC from reaching, as far as
+     *     the state has arguments for them
      */
-    public List<Branch> branches(Branch branch, GraphState state, Consumer<List<Call>> entered) {
+    public List<Branch> branches(
+            Branch branch, GraphState state, Consumer<List<Call>> entered, Consumer<List<Call>> skipped) {
         if (branch.action != null) {
             return List.of(branch);
         }
         TLCState before = (TLCState) state.state();
+        unguardedLeft = MOST_UNGUARDED;
         if (areAllowed(branch.within, before)) {
-            return split(branch, before, entered);
+            return split(branch, before, entered, skipped);
         }
-        skip(branch, before, entered);
+        findUnreached(branch, before, skipped);
         return List.of();
     }
 
@@ -168,7 +180,8 @@ public final class SpecActions {
     }
 
     /** Splits a branch. In the empty state, it stops at the first choice that depends on the state. */
-    private List<Branch> split(Branch branch, TLCState state, Consumer<List<Call>> entered) {
+    private List<Branch> split(
+            Branch branch, TLCState state, Consumer<List<Call>> entered, Consumer<List<Call>> skipped) {
         if (!leadsToAction(branch.formula, branch.isInAction())) {
             return List.of(new Branch(branch.formula, branch.context, branch.calls, branch.within, action(branch)));
         } else if (state == TLCState.Empty && needsState(branch)) {
@@ -176,15 +189,15 @@ public final class SpecActions {
         } else if (definition(branch.formula) != null) {
             Branch body = call(branch, (OpApplNode) branch.formula, state);
             entered.accept(body.calls);
-            return split(body, state, entered);
+            return split(body, state, entered, skipped);
         }
         List<Branch> found = new ArrayList<>();
         for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
-            for (Branch inner : enter(branch, part, state)) {
+            for (Branch inner : enter(branch, part, state, Integer.MAX_VALUE)) {
                 if (state == TLCState.Empty || isReached(branch, inner, state)) {
-                    found.addAll(split(inner, state, entered));
+                    found.addAll(split(inner, state, entered, skipped));
                 } else {
-                    skip(inner, state, entered);
+                    findUnreached(inner, state, skipped);
                 }
             }
         }
@@ -192,32 +205,36 @@ public final class SpecActions {
     }
 
     /** Finds the calls in a branch that TLC does not reach in this state. */
-    private void skip(Branch branch, TLCState state, Consumer<List<Call>> entered) {
+    private void findUnreached(Branch branch, TLCState state, Consumer<List<Call>> skipped) {
         OpDefNode definition = definition(branch.formula);
         try {
             if (definition == null && leadsToAction(branch.formula, branch.isInAction())) {
                 for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
-                    enter(branch, part, state).forEach(inner -> skip(inner, state, entered));
+                    List<Branch> inside = enter(branch, part, state, Math.max(unguardedLeft, 0) + 1);
+                    unguardedLeft -= is(branch.formula, EXISTS) ? inside.size() : 0;
+                    if (unguardedLeft >= 0) {
+                        inside.forEach(inner -> findUnreached(inner, state, skipped));
+                    }
                 }
             } else if (definition != null
                     // Without its guards, a recursion need not end.
                     && branch.calls.stream().noneMatch(call -> call.body.equals(definition.getBody()))) {
                 Branch body = call(branch, (OpApplNode) branch.formula, state);
-                entered.accept(body.calls);
-                skip(body, state, entered);
+                skipped.accept(body.calls);
+                findUnreached(body, state, skipped);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
             // The guard protects an expression such as Head(queue), so this state has no arguments for the call.
         }
     }
 
-    /** The branches for one part of a formula. */
-    private List<Branch> enter(Branch branch, SemanticNode part, TLCState state) {
+    /** The branches for one part of a formula, but at most {@code most}. */
+    private List<Branch> enter(Branch branch, SemanticNode part, TLCState state, int most) {
         Context context = branch.context;
         if (!(branch.formula instanceof OpApplNode application)) {
             return List.of(branch.of(part, inside(tool, branch.formula, context)));
         } else if (is(application, EXISTS)) {
-            return contexts(tool, application, context, state).stream()
+            return contexts(tool, application, context, state, most).stream()
                     .map(each -> branch.of(part, each))
                     .toList();
         } else if (isConjunction(application)) {

@@ -33,7 +33,8 @@ import tlc2.value.impl.ValueEnumeration;
  * \in S}. A quantifier without primes is a guard, not a choice.
  *
  * <p>This class computes no steps. It takes a step that TLC has found, and says which choices lead to it. Without a
- * step, it ignores guards and conditions, and so finds the choices that are possible but may be disabled.
+ * step, it ignores the guards, and so finds the choices that are possible but may be disabled. It gives up
+ * sets that are too large for that.
  */
 public final class SpecChoices {
     /** One way, on which nothing is chosen. */
@@ -45,6 +46,9 @@ public final class SpecChoices {
     /** The state after the step; {@code TLCState.Empty} if there is no step. */
     private final TLCState to;
 
+    private boolean ignoresConditions;
+    private int unguardedLeft;
+
     /** The value of a bound name, or the new value of a variable. */
     public record Choice(String name, dev.quorate.checker.value.Value value) {}
 
@@ -54,13 +58,20 @@ public final class SpecChoices {
         this.to = to;
     }
 
-    /** The ways through an action. Each lists its choices in the order in which the spec makes them. */
-    public Set<List<Choice>> of(SpecActions.Call call) {
+    /**
+     * The ways through an action. Each lists its choices in the order in which the spec makes them.
+     *
+     * @param inEveryArm whether to take all arms of an IF or a CASE. It must be false if there is a step
+     */
+    public Set<List<Choice>> of(SpecActions.Call call, boolean inEveryArm) {
+        ignoresConditions = inEveryArm;
+        unguardedLeft = SpecActions.MOST_UNGUARDED;
         return ways(call.body(), call.context());
     }
 
     private Set<List<Choice>> ways(SemanticNode formula, Context context) {
-        if (!isAction(formula, context)) {
+        // TLC makes some instances itself, and gives them no level.
+        if (!(formula instanceof SubstInNode) && !isAction(formula, context)) {
             return check(formula, context);
         } else if (formula instanceof LetInNode let) {
             return ways(let.getBody(), context);
@@ -82,16 +93,16 @@ public final class SpecChoices {
                 case "$ConjList", "\\land" -> all(parts, context);
                 case "$DisjList", "\\lor" -> any(List.of(parts), context);
                 case "$IfThenElse" ->
-                    hasStep()
-                            ? ways(parts[isTrue(parts[0], context) ? 1 : 2], context)
-                            : any(List.of(parts[1], parts[2]), context);
-                case "=>" -> !hasStep() || isTrue(parts[0], context) ? ways(parts[1], context) : NO_CHOICE;
+                    ignoresConditions
+                            ? any(List.of(parts[1], parts[2]), context)
+                            : ways(parts[isTrue(parts[0], context) ? 1 : 2], context);
+                case "=>" -> ignoresConditions || isTrue(parts[0], context) ? ways(parts[1], context) : NO_CHOICE;
                 case "$Case" -> any(arms(parts, context), context);
                 case "$BoundedExists" -> exists(application, context);
                 case "\\in" -> element(application, context);
                 default -> definition(application, context);
             };
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
             return unknown();
         }
     }
@@ -133,12 +144,12 @@ public final class SpecChoices {
         return ways;
     }
 
-    /** The first arm of a CASE whose condition holds, as in TLC. Without a step, all arms. */
+    /** The first arm of a CASE whose condition holds, as in TLC. Or all arms. */
     private List<SemanticNode> arms(SemanticNode[] arms, Context context) {
         return Stream.of(arms)
                 .map(arm -> ((OpApplNode) arm).getArgs())
-                .filter(arm -> !hasStep() || arm[0] == null || isTrue(arm[0], context))
-                .limit(hasStep() ? 1 : arms.length)
+                .filter(arm -> ignoresConditions || arm[0] == null || isTrue(arm[0], context))
+                .limit(ignoresConditions ? arms.length : 1)
                 .<SemanticNode>map(arm -> arm[1])
                 .toList();
     }
@@ -147,6 +158,9 @@ public final class SpecChoices {
         Set<List<Choice>> ways = new LinkedHashSet<>();
         IContextEnumerator each = tool.contexts(quantifier, context, from, to, EvalControl.Clear);
         for (Context bound = each.nextElement(); bound != null; bound = each.nextElement()) {
+            if (!hasStep() && --unguardedLeft < 0) {
+                return unknown();
+            }
             Set<List<Choice>> further = ways(quantifier.getArgs()[0], bound);
             if (further.isEmpty()) {
                 continue;
@@ -172,6 +186,9 @@ public final class SpecChoices {
         Set<List<Choice>> ways = new LinkedHashSet<>();
         ValueEnumeration each = ((Enumerable) tool.eval(formula.getArgs()[1], context, from)).elements();
         for (Value element = each.nextElement(); element != null; element = each.nextElement()) {
+            if (--unguardedLeft < 0) {
+                return unknown();
+            }
             ways.add(List.of(choice(variable, element)));
         }
         return ways.isEmpty() ? unknown() : ways;

@@ -61,7 +61,11 @@ final class GraphEvaluator implements SpecGraph {
      * @param formulas the formulas of each call. An action that is defined in a LET may have several
      */
     private record Found(
-            State state, List<Step> steps, List<List<Call>> disabled, Map<Call, List<SpecActions.Call>> formulas) {}
+            State state,
+            List<Step> steps,
+            List<List<Call>> disabled,
+            List<List<Call>> unreached,
+            Map<Call, List<SpecActions.Call>> formulas) {}
 
     private record Known(Object tlc, Value value) {}
 
@@ -131,6 +135,11 @@ final class GraphEvaluator implements SpecGraph {
         return found(state).disabled;
     }
 
+    @Override
+    public List<List<Call>> unreached(State state) {
+        return found(state).unreached;
+    }
+
     private Found found(State state) {
         if (last == null || last.state != state) {
             last = find(state);
@@ -155,11 +164,14 @@ final class GraphEvaluator implements SpecGraph {
             });
             Consumer<List<SpecActions.Call>> entered =
                     calls -> disabled.add(calls.stream().map(named).toList());
+            Set<List<Call>> unreached = new LinkedHashSet<>();
+            Consumer<List<SpecActions.Call>> skipped =
+                    calls -> unreached.add(calls.stream().map(named).toList());
             for (Branch open : actions.branches()) {
                 if (open.calls().size() > 1) {
                     entered.accept(open.calls());
                 }
-                for (Branch branch : actions.branches(open, before, entered)) {
+                for (Branch branch : actions.branches(open, before, entered, skipped)) {
                     List<Call> calls = branch.calls().stream().map(named).toList();
                     disabled.add(calls);
                     for (GraphState to : actions.successors(branch, before)) {
@@ -169,22 +181,35 @@ final class GraphEvaluator implements SpecGraph {
                 }
             }
             for (Step step : steps) {
-                for (int length = 1; length <= step.calls().size(); length++) {
+                // By itself, Next stands for the steps that have no other name.
+                for (int length = Math.min(2, step.calls().size());
+                        length <= step.calls().size();
+                        length++) {
                     disabled.remove(step.calls().subList(0, length));
+                    unreached.remove(step.calls().subList(0, length));
                 }
             }
-            return new Found(state, List.copyOf(steps), List.copyOf(disabled), formulas);
+            return new Found(state, List.copyOf(steps), List.copyOf(disabled), List.copyOf(unreached), formulas);
         });
     }
 
     @Override
     public List<Call> choices(State from, Call call, Optional<State> to) {
+        return choices(from, call, to, false);
+    }
+
+    @Override
+    public List<Call> choicesInEveryArm(State from, Call call) {
+        return choices(from, call, Optional.empty(), true);
+    }
+
+    private List<Call> choices(State from, Call call, Optional<State> to, boolean inEveryArm) {
         SpecChoices choices = spec.choices(new GraphState(from.tlc()), to.map(state -> new GraphState(state.tlc())));
         List<SpecActions.Call> formulas = found(from).formulas.get(call);
         return evaluated(
                 () -> "the choices of " + call,
                 () -> formulas.stream()
-                        .flatMap(formula -> choices.of(formula).stream())
+                        .flatMap(formula -> choices.of(formula, inEveryArm).stream())
                         .distinct()
                         .map(way -> with(call, way))
                         .toList());
