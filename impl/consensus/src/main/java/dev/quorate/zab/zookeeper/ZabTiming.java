@@ -255,8 +255,12 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
      * again. If n3 counted that as hearing from a quorum, it would stay, and could never be established.
      */
     private boolean isDeserted(ServerState leader) {
-        long answered = leader.zab().learners().values().stream()
-                .filter(learner -> learner.stage() != Stage.CONNECTED)
+        long answered = leader.zab().learners().entrySet().stream()
+                .filter(learner -> learner.getValue().stage() != Stage.CONNECTED)
+                .filter(learner -> leader.links()
+                        .to(learner.getKey())
+                        .filter(PeerConnection::heard)
+                        .isPresent())
                 .count();
         return leader.zab().phase() == Phase.SYNCHRONIZATION && 2 * (answered + 1) <= servers.size();
     }

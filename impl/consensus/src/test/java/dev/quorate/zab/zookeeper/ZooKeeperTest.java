@@ -84,6 +84,12 @@ class ZooKeeperTest {
                                     ? new ServerEvent.GiveUp(LEADER)
                                     : new ServerEvent.CheckQuorum(LEADER)),
                     new ZabTiming(servers.keySet()).due(LEADER, ZabTiming.QUORUM, state));
+            // A follower that has died stays among the learners.
+            ServerState unheard =
+                    new ServerState(zab, leader.election(), leader.links().unheard());
+            assertEquals(
+                    List.of(new ServerEvent.GiveUp(LEADER)),
+                    new ZabTiming(servers.keySet()).due(LEADER, ZabTiming.QUORUM, unheard));
         }
     }
 
