@@ -113,6 +113,7 @@ class WhatIf extends EventTarget {
             const itf = this.#continued(this.#now.itf, step);
             this.#show({size, link: this.#code.link(), itf, reason: this.#code.reason()}, step + 1);
             player.goTo(player.trace.endOfBeat(step + 1), step + 1);
+            keepInView();
             play(player.step < player.trace.last, RUNNING_PACE);
         }
     }
@@ -180,6 +181,7 @@ class WhatIf extends EventTarget {
         await this.#begin(earlier.size);
         this.#code.follow(earlier.link);
         this.#show({...earlier, itf: earlier.itf ?? this.#continued(this.#begun.itf, parseInt(earlier.link) - 1)}, step);
+        keepInView();
     }
 
     /** A trace up to a step, and then the states that the code has computed. */
@@ -255,14 +257,15 @@ class WhatIf extends EventTarget {
         const {size, link} = this.#now;
         const tool = (words, onclick, more) => element("button", {type: "button", onclick, ...more}, words);
         const move = (words, line, title) => tool(words, () => this.take(line), {"data-line": line, title});
-        const original = () => this.#restart(0, "", this.#now.size ? 0 : parseInt(this.#now.link) - 1);
+        const restart = (nodes, step) => this.#restart(nodes, "", step).then(keepInView);
+        const original = () => restart(0, this.#now.size ? 0 : parseInt(this.#now.link) - 1);
         const minor = {class: "link"};
         return [
             !this.limit && move("Let it run", "run", "Messages arrive and timers expire, until nothing changes any more"),
             move("Deliver all", "stabilize", "All messages arrive, and their answers too. No timer expires"),
             tool("Undo", () => this.#undo(), {disabled: this.#past.length === 0}),
             !this.limit && element("span", {}, "Start afresh with ",
-                SIZES.flatMap((each, k) => [k > 0 && " or ", tool(`${each} nodes`, () => this.#restart(each, "", 0), minor)])),
+                SIZES.flatMap((each, k) => [k > 0 && " or ", tool(`${each} nodes`, () => restart(each, 0), minor)])),
             !this.limit && (size || link) && tool("Back to the original", original, minor),
             link && tool("Copy the link", event => copy(location.href, event.target), {class: "link extra"}),
             link && tool("Save the trace", () => save(this.#code.trace(0), "what-if.itf.json", "application/json"), {class: "link extra"}),
@@ -272,6 +275,9 @@ class WhatIf extends EventTarget {
 
 /** The sizes of a new cluster. */
 const SIZES = [3, 5];
+
+/** A move changes the height of the text above the picture. On a phone, that can push the picture off the screen. */
+const keepInView = () => byId("stage").scrollIntoView({block: "nearest", behavior: "instant"});
 
 const capitalized = words => words.replace(/^./, first => first.toUpperCase());
 const sentenceOf = problem => `${capitalized(problem)}.`;
