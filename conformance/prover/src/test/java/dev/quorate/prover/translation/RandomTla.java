@@ -58,13 +58,14 @@ final class RandomTla {
             Map.T: [%x \\in Node, %y \\in BOOLEAN |-> IF %x = `Node` /\\ %y THEN `T` ELSE `T`]
             """);
 
+    /** TLC binds {@code <<x, y>>} only to what it keeps as a tuple, so one rule first appends an empty sequence. */
     private static final List<Rule> OPERATORS = rules("""
             Bool: ~`Bool` | `Bool` /\\ `Bool` | `Bool` \\/ `Bool` | `Bool` => `Bool` | `Bool` <=> `Bool`
             Bool: `U` = `U` | `U` # `U` | `Int` < `Int` | `Int` <= `Int` | `Int` > `Int` | `Int` >= `Int`
             Bool: `U` \\in `Set.U` | `U` \\notin `Set.U` | `Set.U` \\subseteq `Set.U` | `Int` \\in Nat | `Int` \\in Int
             Bool: IsFiniteSet(Node) | IsFiniteSet(`Set.Node`) | Assert(`Bool`, "why")
             Bool: \\A <<%x, %y>> \\in `Set.Duo.U` : `Bool x=Node y=U` | `Seq.Int` \\in `Set.Int` \\X Nat
-            Bool: \\E <<%x, %y>> \\in `Set.Seq.Int` : %x < %y | `Map.U` \\in [`Set.Node` \\X BOOLEAN -> `Set.U`]
+            Bool: \\E <<%x, %y>> \\in {%z \\o <<>> : %z \\in `Set.Seq.Int`} : %x < %y | `Map.U` \\in [`Set.Node` \\X BOOLEAN -> `Set.U`]
             Bool: \\E %x \\in SUBSET vSetNode : 2 * Cardinality(%x) > Cardinality(vSetNode) /\\ `Bool x=Set.Node`
             Bool: Cardinality(`Set.Node`) <= Cardinality(`Set.Node`)
             Int: Cardinality(`Set.Node`) | Cardinality(`Set.Int`) | 2 * `Int` | `Int` \\div 2 | `Int` % 2 | `Int` % `Int`
