@@ -80,10 +80,10 @@ final class Fitting {
         }
         String text = text(value);
         boolean isModelValue = value instanceof Value.ModelValue;
-        // NoOwner is nothing, but NoOp is a command.
-        boolean isUsual = ABSENT.contains(folded(text)) || (isModelValue && text.matches("No(?!_?O[pP]$)[A-Z_].*"));
+        boolean isUsual = ABSENT.contains(folded(text));
         if (type instanceof Class<?> c && c.isEnum()) {
-            return isUsual && constant(c, text).isEmpty();
+            // NoOwner is nothing, but NoOp or NoQuorum may be values. Only an enum tells them apart.
+            return constant(c, text).isEmpty() && (isUsual || (isModelValue && text.matches("No[A-Z_].*")));
         }
         return isUsual || (isModelValue && type != String.class && !isTextRecord(type));
     }

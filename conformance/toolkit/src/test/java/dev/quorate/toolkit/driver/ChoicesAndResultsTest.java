@@ -256,7 +256,6 @@ class ChoicesAndResultsTest {
         assertFalse(Fitting.isAbsent(Level.class, Value.of("empty")));
         assertFalse(Fitting.isAbsent(Level.class, Value.model("Half")));
         assertTrue(Fitting.isAbsent(Level.class, Value.model("NoLevel")));
-        assertTrue(Fitting.isAbsent(String.class, Value.model("NoOwner")));
         assertFalse(Fitting.isAbsent(String.class, Value.model("Node1")));
         assertFalse(Fitting.isAbsent(String.class, Value.model("NoOp")));
     }

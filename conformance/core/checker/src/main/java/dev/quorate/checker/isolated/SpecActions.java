@@ -41,8 +41,8 @@ import util.UniqueString;
  * of {@code \E m \in messages : Receive(m)}, and the actions of {@code Next == (A \/ B) /\ C}.
  */
 public final class SpecActions {
-    /** How many values are looked at without their guards, at one time. A guard may protect a huge set. */
-    static final int MOST_UNGUARDED = 1_000;
+    /** The most values to look at in one part that TLC does not reach. A condition may protect a huge set. */
+    static final int MOST_UNREACHED = 200;
 
     private static final String EXISTS = "$BoundedExists";
     private static final String IF = "$IfThenElse";
@@ -59,7 +59,7 @@ public final class SpecActions {
     /** The branches, as far as they do not depend on the state. Made on demand: a bound may be too large for it. */
     private List<Branch> branches;
 
-    private int unguardedLeft;
+    private int unreachedLeft;
 
     /** Stands for one conjunct of a conjunction, and has its own context. */
     private final FormalParamNode conjunct;
@@ -162,7 +162,7 @@ public final class SpecActions {
             return List.of(branch);
         }
         TLCState before = (TLCState) state.state();
-        unguardedLeft = MOST_UNGUARDED;
+        unreachedLeft = MOST_UNREACHED;
         if (areAllowed(branch.within, before)) {
             return split(branch, before, entered, skipped);
         }
@@ -210,9 +210,9 @@ public final class SpecActions {
         try {
             if (definition == null && leadsToAction(branch.formula, branch.isInAction())) {
                 for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
-                    List<Branch> inside = enter(branch, part, state, Math.max(unguardedLeft, 0) + 1);
-                    unguardedLeft -= is(branch.formula, EXISTS) ? inside.size() : 0;
-                    if (unguardedLeft >= 0) {
+                    List<Branch> inside = enter(branch, part, state, Math.max(unreachedLeft, 0) + 1);
+                    unreachedLeft -= is(branch.formula, EXISTS) ? inside.size() : 0;
+                    if (unreachedLeft >= 0) {
                         inside.forEach(inner -> findUnreached(inner, state, skipped));
                     }
                 }

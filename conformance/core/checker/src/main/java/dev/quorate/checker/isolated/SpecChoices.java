@@ -33,12 +33,15 @@ import tlc2.value.impl.ValueEnumeration;
  * \in S}. A quantifier without primes is a guard, not a choice.
  *
  * <p>This class computes no steps. It takes a step that TLC has found, and says which choices lead to it. Without a
- * step, it ignores the guards, and so finds the choices that are possible but may be disabled. It gives up
- * sets that are too large for that.
+ * step, it ignores the guards, and so finds the choices that are possible but may be disabled. Of a huge set,
+ * it then takes only the first values.
  */
 public final class SpecChoices {
     /** One way, on which nothing is chosen. */
     private static final Set<List<Choice>> NO_CHOICE = Set.of(List.of());
+
+    /** How many values are looked at without their guards, at one time. A guard may protect a huge set. */
+    private static final int MOST_UNGUARDED = 10_000;
 
     private final Tool tool;
     private final TLCState from;
@@ -65,7 +68,7 @@ public final class SpecChoices {
      */
     public Set<List<Choice>> of(SpecActions.Call call, boolean inEveryArm) {
         ignoresConditions = inEveryArm;
-        unguardedLeft = SpecActions.MOST_UNGUARDED;
+        unguardedLeft = inEveryArm ? SpecActions.MOST_UNREACHED : MOST_UNGUARDED;
         return ways(call.body(), call.context());
     }
 
@@ -159,7 +162,7 @@ public final class SpecChoices {
         IContextEnumerator each = tool.contexts(quantifier, context, from, to, EvalControl.Clear);
         for (Context bound = each.nextElement(); bound != null; bound = each.nextElement()) {
             if (!hasStep() && --unguardedLeft < 0) {
-                return unknown();
+                break;
             }
             Set<List<Choice>> further = ways(quantifier.getArgs()[0], bound);
             if (further.isEmpty()) {
@@ -187,7 +190,7 @@ public final class SpecChoices {
         ValueEnumeration each = ((Enumerable) tool.eval(formula.getArgs()[1], context, from)).elements();
         for (Value element = each.nextElement(); element != null; element = each.nextElement()) {
             if (--unguardedLeft < 0) {
-                return unknown();
+                break;
             }
             ways.add(List.of(choice(variable, element)));
         }
