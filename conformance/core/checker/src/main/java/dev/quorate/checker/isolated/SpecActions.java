@@ -61,6 +61,9 @@ public final class SpecActions {
 
     private int unreachedLeft;
 
+    /** The unreached quantifiers that once had too many values. TLC may build such a set before it can be counted. */
+    private final Set<SemanticNode> tooLarge = new HashSet<>();
+
     /** Stands for one conjunct of a conjunction, and has its own context. */
     private final FormalParamNode conjunct;
 
@@ -208,11 +211,15 @@ public final class SpecActions {
     private void findUnreached(Branch branch, TLCState state, Consumer<List<Call>> skipped) {
         OpDefNode definition = definition(branch.formula);
         try {
-            if (definition == null && leadsToAction(branch.formula, branch.isInAction())) {
+            if (definition == null
+                    && leadsToAction(branch.formula, branch.isInAction())
+                    && !tooLarge.contains(branch.formula)) {
                 for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
                     List<Branch> inside = enter(branch, part, state, Math.max(unreachedLeft, 0) + 1);
                     unreachedLeft -= is(branch.formula, EXISTS) ? inside.size() : 0;
-                    if (unreachedLeft >= 0) {
+                    if (inside.size() > MOST_UNREACHED) {
+                        tooLarge.add(branch.formula);
+                    } else if (unreachedLeft >= 0) {
                         inside.forEach(inner -> findUnreached(inner, state, skipped));
                     }
                 }

@@ -134,7 +134,11 @@ public final class SpecChoices {
     private Set<List<Choice>> all(SemanticNode[] conjuncts, Context context) {
         Set<List<Choice>> ways = NO_CHOICE;
         for (int i = 0; i < conjuncts.length && !ways.isEmpty(); i++) {
-            ways = joined(ways, ways(conjuncts[i], context));
+            Set<List<Choice>> next = ways(conjuncts[i], context);
+            if (ignoresConditions && (long) ways.size() * next.size() > MOST_UNGUARDED) {
+                return unknown();
+            }
+            ways = joined(ways, next);
         }
         return ways;
     }
