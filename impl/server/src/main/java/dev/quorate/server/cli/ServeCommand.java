@@ -21,6 +21,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -382,6 +383,11 @@ final class ServeCommand implements Callable<Integer> {
     }
 
     private static Tracing tracing(Path file, Set<NodeId> members) {
+        // A new server opens the file only when its cluster is founded.
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder == null || Files.isDirectory(file) || !Files.isWritable(Files.exists(file) ? file : folder)) {
+            throw new UsageException("--trace " + file + ": cannot write this file");
+        }
         return ServiceLoader.load(Tracing.Provider.class)
                 .findFirst()
                 .orElseThrow(() -> new UsageException("--trace: needs conformance/server on the class path"))

@@ -3,6 +3,7 @@ package dev.quorate.suite.zab;
 import static dev.quorate.zab.Phase.BROADCAST;
 import static dev.quorate.zab.Phase.ELECTION;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ChannelRules;
@@ -22,7 +23,12 @@ import java.util.Set;
 /** {@link Zab} and {@code specs/zab/Zab.tla}. */
 public final class ZabBinding extends Binding<Node, Event, Message> {
     public ZabBinding() {
-        super("zab", Node.class, Event.class, Message.class, constants -> new Zab(constants.nodes("Node")));
+        super("zab", Node.class, Event.class, Message.class, constants -> {
+            if (constants.nodes("Node").size() < 2) {
+                throw new BadInputException("zab needs at least two nodes; try zab-complete");
+            }
+            return new Zab(constants.nodes("Node"));
+        });
     }
 
     @Override
