@@ -63,14 +63,14 @@ public final class Events {
                 .computeIfAbsent(
                         typeOf(message),
                         type -> byType.stream()
-                                .flatMap(same -> receiptsLike(withMessageOf(type, same), node))
+                                .flatMap(same -> receiptsLike(same, withMessageOf(type, same), node))
                                 .toList())
                 .stream()
                 .map(receipt -> receipt.apply(message))
                 .toList();
     }
 
-    /** The events with this type of message, because an argument may matter for only some types. Or else all. */
+    /** The events with this type of message, or else all. */
     private static List<Value> withMessageOf(Optional<String> type, List<Value> events) {
         List<Value> found = events.stream()
                 .filter(event -> typeOf(Words.fields(event).get(MESSAGE)).equals(type))
@@ -78,9 +78,13 @@ public final class Events {
         return found.isEmpty() ? events : found;
     }
 
-    private static Stream<UnaryOperator<Value>> receiptsLike(List<Value> events, Value node) {
-        Map<String, String> repeated = repeated(events);
-        return combinations(arguments(events, node, repeated.keySet())).stream().map(fields -> message -> {
+    /** An argument that has only one value for a type of message probably means nothing there, and keeps that value. */
+    private static Stream<UnaryOperator<Value>> receiptsLike(List<Value> all, List<Value> ofType, Value node) {
+        Map<String, String> repeated = repeated(ofType);
+        Map<String, Set<Value>> pooled = arguments(all, node, Set.of());
+        Map<String, Set<Value>> arguments = arguments(ofType, node, repeated.keySet());
+        arguments.replaceAll((name, values) -> values.size() == 1 ? values : pooled.get(name));
+        return combinations(arguments).stream().map(fields -> message -> {
             Map<String, Value> event = new TreeMap<>(fields);
             event.put(MESSAGE, message);
             repeated.forEach((name, source) -> message.field(source).ifPresent(value -> event.put(name, value)));
