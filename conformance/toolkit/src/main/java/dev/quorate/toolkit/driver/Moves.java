@@ -219,20 +219,20 @@ final class Moves {
         return known.computeIfAbsent(state, unknown -> {
             Map<Event, Set<State>> steps = new LinkedHashMap<>();
             Set<List<Call>> possible = new LinkedHashSet<>();
-            Set<Call> moving = new HashSet<>();
+            Set<Call> carriedOut = new HashSet<>();
             for (Step step : graph.steps(state)) {
-                add(state, step, steps);
+                boolean hasMethod = add(state, step, steps);
                 possible.add(step.calls());
-                moving.addAll(step.to() == state ? List.of() : step.calls());
+                carriedOut.addAll(hasMethod ? step.calls() : List.of());
             }
             everEnabled.addAll(steps.keySet());
             possible.addAll(graph.disabled(state));
             Stream<Match> reached = matches(possible, call -> graph.choices(state, call, Optional.empty()));
             disabled.put(state, others(reached, steps.keySet()));
             possible.addAll(graph.unreached(state));
-            // Where an action does something, the code may ignore a choice that only another arm of an IF makes.
+            // Where a method carries out an action, the code may ignore a choice that only another arm of an IF makes.
             Stream<Match> all = matches(possible, call -> graph.choicesInEveryArm(state, call))
-                    .filter(match -> !moving.contains(match.call()));
+                    .filter(match -> !carriedOut.contains(match.call()));
             unreached.put(
                     state, others(all.filter(match -> !disabled.get(state).contains(match.event())), steps.keySet()));
             return steps;
@@ -251,7 +251,8 @@ final class Moves {
         return others.isEmpty() ? Set.of() : others;
     }
 
-    private void add(State state, Step step, Map<Event, Set<State>> steps) {
+    /** Adds the events for a step, and returns whether there are any. */
+    private boolean add(State state, Step step, Map<Event, Set<State>> steps) {
         Optional<State> to = Optional.of(step.to());
         Function<Call, List<Call>> choices = call -> graph.choices(state, call, to);
         List<Match> matches = code.events(step.calls(), choices, true);
@@ -274,6 +275,7 @@ final class Moves {
                 noteChoices(state, match, outcomes);
             }
         }
+        return !matches.isEmpty();
     }
 
     /** Whether the spec says what a method must return for this step. */

@@ -170,6 +170,17 @@ class GuardsTest {
     }
 
     @Test
+    void anArmCountsEvenIfItsChoiceChangesNothing() {
+        class Setting extends Till {
+            void set(int c) {
+                n = c;
+            }
+        }
+        String set = "Set == UNCHANGED open /\\ IF open THEN \\E c \\in {0} : n' = c ELSE \\E c \\in 0..1 : n' = c\n";
+        spec(folder, TILL + set + "Next == Shut \\/ Set\n").isFollowedBy(Setting::new);
+    }
+
+    @Test
     void aRecursionEndsWithoutItsGuard() {
         String recursive = """
                 Add(c) == open /\\ Sum(c)
