@@ -339,6 +339,8 @@ final class ConcurrentCalls {
             afterFailure = events.stream().skip(before.size()).map(Done::event).toList();
             failure = story(wrong.get().getMessage(), events.subList(before.size(), events.size()))
                     .differs(wrong.get().differences());
+            // Its close() may throw, too. That must not end Lincheck's replay of the interleaving.
+            abandon();
         }
         return wrong.isEmpty();
     }

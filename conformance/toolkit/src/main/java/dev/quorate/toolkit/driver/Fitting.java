@@ -82,8 +82,8 @@ final class Fitting {
         boolean isModelValue = value instanceof Value.ModelValue;
         boolean isUsual = ABSENT.contains(folded(text));
         if (type instanceof Class<?> c && c.isEnum()) {
-            // NoOwner is nothing, but NoOp or NoQuorum may be values. Only an enum tells them apart.
-            return constant(c, text).isEmpty() && (isUsual || (isModelValue && text.matches("No[A-Z_].*")));
+            // A name like NoQuorum may be a real value. Then the enum has a constant for it.
+            return constant(c, text).isEmpty() && (isUsual || (isModelValue && text.matches("No(?!_?O[pP]$)[A-Z_].*")));
         }
         return isUsual || (isModelValue && type != String.class && !isTextRecord(type));
     }

@@ -257,7 +257,7 @@ class ChoicesAndResultsTest {
         assertFalse(Fitting.isAbsent(Level.class, Value.model("Half")));
         assertTrue(Fitting.isAbsent(Level.class, Value.model("NoLevel")));
         assertFalse(Fitting.isAbsent(String.class, Value.model("Node1")));
-        assertFalse(Fitting.isAbsent(String.class, Value.model("NoOp")));
+        assertFalse(Fitting.isAbsent(Level.class, Value.model("NoOp")));
     }
 
     @Test

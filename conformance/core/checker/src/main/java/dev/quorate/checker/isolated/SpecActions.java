@@ -215,7 +215,7 @@ public final class SpecActions {
                     && leadsToAction(branch.formula, branch.isInAction())
                     && !tooLarge.contains(branch.formula)) {
                 for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
-                    List<Branch> inside = enter(branch, part, state, Math.max(unreachedLeft, 0) + 1);
+                    List<Branch> inside = enter(branch, part, state, unreachedLeft < 0 ? 0 : MOST_UNREACHED + 1);
                     unreachedLeft -= is(branch.formula, EXISTS) ? inside.size() : 0;
                     if (inside.size() > MOST_UNREACHED) {
                         tooLarge.add(branch.formula);
