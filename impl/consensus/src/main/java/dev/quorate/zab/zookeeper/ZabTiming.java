@@ -249,7 +249,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     }
 
     /**
-     * Whether a leader that is not yet established has a quorum only with servers that have just called.
+     * Whether a leader that synchronizes has not heard from a quorum that has answered its epoch. A call is no answer.
      *
      * <p>Suppose that n3 synchronizes epoch 13, n1 has died, and n2 has accepted epoch 14. n2 calls, hangs up, and calls
      * again. If n3 counted that as hearing from a quorum, it would stay, and could never be established.

@@ -165,7 +165,7 @@ public final class SpecChoices {
         Set<List<Choice>> ways = new LinkedHashSet<>();
         IContextEnumerator each = tool.contexts(quantifier, context, from, to, EvalControl.Clear);
         for (Context bound = each.nextElement(); bound != null; bound = each.nextElement()) {
-            if (!hasStep() && --unguardedLeft < 0) {
+            if (!hasStep() && --unguardedLeft < 0 && !ways.isEmpty()) {
                 break;
             }
             Set<List<Choice>> further = ways(quantifier.getArgs()[0], bound);
@@ -193,7 +193,7 @@ public final class SpecChoices {
         Set<List<Choice>> ways = new LinkedHashSet<>();
         ValueEnumeration each = ((Enumerable) tool.eval(formula.getArgs()[1], context, from)).elements();
         for (Value element = each.nextElement(); element != null; element = each.nextElement()) {
-            if (--unguardedLeft < 0) {
+            if (--unguardedLeft < 0 && !ways.isEmpty()) {
                 break;
             }
             ways.add(List.of(choice(variable, element)));
