@@ -69,6 +69,11 @@ class TwinsTest {
                     "it is refused",
                     Site.PATIENCE,
                     () -> first.server(3).trouble().contains("another cluster with the same name"));
+            // It may have taken over from the servers that stopped. As a leader, it would answer the request itself.
+            Await.until(
+                    "it does not lead",
+                    Site.PATIENCE,
+                    () -> !first.server(3).status().leads());
             try (EtcdClient client = second.client(1)) {
                 EtcdClient.await(client.put("k", "v"));
                 HttpResponse<String> answer =
