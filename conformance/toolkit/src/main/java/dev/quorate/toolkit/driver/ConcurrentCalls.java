@@ -291,7 +291,8 @@ final class ConcurrentCalls {
     /** Creates an instance, and takes it to the place of the race. Lincheck does not watch this, so it is fast. */
     private Object begin() {
         try {
-            end();
+            // Each run that was right is closed. After a deadlock, close() might wait for one of its locks.
+            abandon();
             run = new Run(setting, contest.race().place().initial());
             run.walkTo(contest.race().place());
         } catch (Divergence e) {
