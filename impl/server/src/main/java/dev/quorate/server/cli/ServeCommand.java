@@ -386,7 +386,7 @@ final class ServeCommand implements Callable<Integer> {
         // A new server opens the file only when its cluster is founded.
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null || Files.isDirectory(file) || !Files.isWritable(Files.exists(file) ? file : folder)) {
-            throw new UsageException("--trace " + file + ": cannot write this file");
+            throw new UsageException("--trace " + file + ": cannot write this file; does its folder exist?");
         }
         return ServiceLoader.load(Tracing.Provider.class)
                 .findFirst()
