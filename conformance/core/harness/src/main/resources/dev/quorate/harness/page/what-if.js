@@ -113,7 +113,10 @@ class WhatIf extends EventTarget {
             const itf = this.#continued(this.#now.itf, step);
             this.#show({size, link: this.#code.link(), itf, reason: this.#code.reason()}, step + 1);
             player.goTo(player.trace.endOfBeat(step + 1), step + 1);
-            keepInView();
+            // A puzzle that has ended shows its result instead.
+            if (!this.#isOver || player.step < player.trace.last) {
+                keepInView();
+            }
             play(player.step < player.trace.last, RUNNING_PACE);
         }
     }
