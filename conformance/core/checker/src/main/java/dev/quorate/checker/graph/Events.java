@@ -5,6 +5,7 @@ import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -109,7 +110,7 @@ public final class Events {
                     .filter(source -> events.stream()
                             .allMatch(event -> event.field(name)
                                     .equals(event.field(MESSAGE).orElseThrow().field(source))))
-                    .findFirst()
+                    .min(Comparator.comparing(source -> !source.equals(name)))
                     .ifPresent(source -> repeated.put(name, source));
         }
         return repeated;
