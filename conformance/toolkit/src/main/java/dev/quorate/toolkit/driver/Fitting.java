@@ -79,13 +79,11 @@ final class Fitting {
             return false;
         }
         String text = text(value);
-        boolean isModelValue = value instanceof Value.ModelValue;
         boolean isUsual = ABSENT.contains(folded(text));
         if (type instanceof Class<?> c && c.isEnum()) {
-            // A name like NoQuorum may be a real value. Then the enum has a constant for it.
-            return constant(c, text).isEmpty() && (isUsual || (isModelValue && text.matches("No(?!_?O[pP]$)[A-Z_].*")));
+            return isUsual && constant(c, text).isEmpty();
         }
-        return isUsual || (isModelValue && type != String.class && !isTextRecord(type));
+        return isUsual || (value instanceof Value.ModelValue && type != String.class && !isTextRecord(type));
     }
 
     /** The type in an {@code Optional}; any other type itself. */

@@ -255,9 +255,9 @@ class ChoicesAndResultsTest {
     void aConstantOfAnEnumIsAValueWhateverItsName() {
         assertFalse(Fitting.isAbsent(Level.class, Value.of("empty")));
         assertFalse(Fitting.isAbsent(Level.class, Value.model("Half")));
-        assertTrue(Fitting.isAbsent(Level.class, Value.model("NoLevel")));
+        assertTrue(Fitting.isAbsent(Level.class, Value.model("None")));
         assertFalse(Fitting.isAbsent(String.class, Value.model("Node1")));
-        assertFalse(Fitting.isAbsent(Level.class, Value.model("NoOp")));
+        assertFalse(Fitting.isAbsent(Level.class, Value.model("NoSpace")));
     }
 
     @Test
