@@ -187,6 +187,7 @@ final class Coverage {
                 actions,
                 List.copyOf(moves.notPassed().values()),
                 notTriedEverywhere,
+                moves.neverTried(),
                 setting.code().byParts());
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -339,6 +340,20 @@ final class Moves {
                 // PlusCal adds it, only so that TLC does not take the end for a deadlock.
                 .filter(action -> !action.equals("Terminating"))
                 .toList();
+    }
+
+    /** For each method, an event that was never tried because no state enables it and TLC never reaches it. */
+    List<String> neverTried() {
+        Set<Event> tried = new HashSet<>(everEnabled);
+        disabled.values().forEach(tried::addAll);
+        Map<Method, String> examples = new HashMap<>();
+        unreached.values().stream()
+                .flatMap(Set::stream)
+                .distinct()
+                .filter(event -> !tried.contains(event))
+                .forEach(event ->
+                        examples.merge(event.method(), event.toString(), BinaryOperator.minBy(String::compareTo)));
+        return examples.values().stream().sorted().toList();
     }
 
     /** The methods for which a state lacks arguments that another one has. There, nothing tests their guards. */

@@ -55,14 +55,17 @@ import java.util.stream.Stream;
  * <p>The check carries out every step of the model. Where the spec does not enable an action, its method must change
  * nothing; it may throw an exception. That also holds if a guard in {@code Next}, an {@code IF} or a {@code CASE}
  * disables it. An action is only tried with arguments that are possible in that state. In {@code \E m \in msgs :
- * Receive(m)}, these are the messages in {@code msgs}. The report names such actions.
+ * Receive(m)}, these are the messages in {@code msgs}. The report names such actions. Behind such a condition, it is
+ * only tried with arguments that some state enables, so that {@code leader # Nil /\ Beat(leader)} never passes Nil. The
+ * report gives an example of the others. To test a check of rights or validity, write it as a conjunct of the action.
  *
  * <p><b>Choices.</b> An action may choose a value itself, as in {@code Receive(n) == \E m \in msgs : …}, in PlusCal's
  * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
  * spec: {@code receive(n, m)}. It is then called with each, and must reach the state for that choice. {@code \E <<a,
  * b>> \in S} gives two parameters. A quantifier without primes is a guard, and gives none. If the branches of an action
- * make different choices, overload the method. A method that leaves out a choice is refused, unless you write {@link
- * #choosingIn} or {@link #asRefinement}.
+ * make different choices, overload the method. Each overload must refuse where only another disjunct is enabled; if the
+ * code decides between the branches, write them with {@code IF}. A method that leaves out a choice is refused, unless
+ * you write {@link #choosingIn} or {@link #asRefinement}.
  *
  * <p><b>Results.</b> What a method returns is compared with the first of these that exists:
  *

@@ -129,6 +129,14 @@ class GuardsTest {
     }
 
     @Test
+    void theReportNamesAnArgumentThatEveryStateRejects() {
+        String next = "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ \\E c \\in 1..2 : IF c = 1 THEN Add(c) ELSE FALSE\n";
+        assertHas(
+                "not tested: the condition around the action that rejects Add(2)",
+                spec(folder, TILL + next).isFollowedBy(Till::new));
+    }
+
+    @Test
     void anArgumentThatOnlyItsGuardKeepsOutIsNotTried() {
         class Strict extends Till {
             @Override
