@@ -125,11 +125,12 @@ HasCommittedInTerm(s) == TermAt(s.log, s.commitIndex) = s.currentTerm
 \* A leader commits its log up to the last entry of its own term that a quorum has. It steps down
 \* once it has committed a configuration in which it is not a voter (thesis, section 4.2.2).
 AdvanceCommitIndex(n, s) ==
-    LET Holders(i) == {n} \cup {p \in DOMAIN s.leading.matchIndex : s.leading.matchIndex[p] >= i}
+    LET configuration == Configuration(s)  \* TLC then reads the log once, and not for each index
+        Holders(i) == {n} \cup {p \in DOMAIN s.leading.matchIndex : s.leading.matchIndex[p] >= i}
         Agreed == {i \in s.commitIndex + 1..LastIndex(s.log) :
-                      TermAt(s.log, i) = s.currentTerm /\ IsQuorum(Configuration(s), Holders(i))}
+                      TermAt(s.log, i) = s.currentTerm /\ IsQuorum(configuration, Holders(i))}
         advanced == [s EXCEPT !.commitIndex = IF Agreed = {} THEN @ ELSE Last(Agreed)]
-    IN  IF n \notin Configuration(s).voters /\ LastChange(s.log, LastIndex(s.log)) <= advanced.commitIndex
+    IN  IF n \notin configuration.voters /\ LastChange(s.log, LastIndex(s.log)) <= advanced.commitIndex
         THEN Follower(advanced)
         ELSE advanced
 

@@ -513,7 +513,7 @@ public final class RaftCompleteBugs {
             method = "advanceCommitIndex",
             seen = "RedisLabs/raft#13 a demoted leader counts itself",
             inSpec = {
-                "IsQuorum(Configuration(s), Holders(i))",
+                "IsQuorum(configuration, Holders(i))",
                 "2 * Cardinality(Holders(i) \\cap (Configuration(s).voters \\cup {n})) > "
                         + "Cardinality(Configuration(s).voters)"
             })
