@@ -54,6 +54,10 @@ class ClusterTest {
         }
     }
 
+    private static boolean hasArgument(ProcessHandle process, String argument) {
+        return Arrays.asList(process.info().arguments().orElse(new String[0])).contains(argument);
+    }
+
     @AfterEach
     void killAll() throws InterruptedException {
         List<ProcessHandle> executors = driver.descendants().toList();
@@ -74,8 +78,7 @@ class ClusterTest {
         start(model, "--spark", "local-cluster[2,1,2048]", "--spark-conf", "spark.executor.memory=2g");
         awaitLevel(model, 18);
         List<ProcessHandle> executors = driver.children()
-                .filter(child -> Arrays.asList(child.info().arguments().orElse(new String[0]))
-                        .contains("--executor-id"))
+                .filter(child -> hasArgument(child, "--executor-id"))
                 .toList();
         assertEquals(2, executors.size());
         executors.get(0).destroyForcibly();
@@ -97,7 +100,14 @@ class ClusterTest {
     @Test
     void aModelFinishesWhoseStatesFitNoHeap() throws IOException, InterruptedException {
         start("raft/beyond", "--memory", "600m");
-        assertTrue(finish(3).contains("memory ran out"), output());
+        // The engine hands over to TLC when its heap is full. TLC would need over half an hour.
+        while (driver.descendants().noneMatch(child -> hasArgument(child, "-lncheck"))) {
+            assertTrue(driver.isAlive(), output());
+            Thread.sleep(200);
+        }
+        killAll();
+        assertTrue(output().contains("states generated"), output());
+
         start(
                 "raft/beyond",
                 "--memory=600m",
