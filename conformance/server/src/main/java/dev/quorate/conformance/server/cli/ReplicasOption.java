@@ -19,7 +19,7 @@ final class ReplicasOption implements AddedSimulation {
             description = {
                 "Simulate whole servers, from the requests of etcd's and ZooKeeper's clients to the disk.",
                 "SPEC is then raft, multi-paxos or zab, and --steps counts client requests.",
-                "--log names a folder; it needs --run.",
+                "--log names a folder, and replaces the logs in it; it needs --run.",
                 "The defaults are 3 nodes and the profile swarm, in which each run draws its own settings.",
                 "In the profile sick, a minority stays sick while clients write.",
                 "In the profile slow, that minority is slow with large snapshots."
