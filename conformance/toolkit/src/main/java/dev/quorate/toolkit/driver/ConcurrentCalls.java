@@ -278,7 +278,7 @@ final class ConcurrentCalls {
         while (left.hasNext() && interleavings < budget) {
             end();
             contest = new Contest(setting, left.next(), afterFailure);
-            if (contest.rehearse()) {
+            if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));
                 return threads;
@@ -301,9 +301,6 @@ final class ConcurrentCalls {
             throw e;
         }
         before = List.copyOf(run.events());
-        if (!tried.contains(contest.race())) {
-            unwatched.addAll(Unwatched.in(run.instance()));
-        }
         return run.instance();
     }
 

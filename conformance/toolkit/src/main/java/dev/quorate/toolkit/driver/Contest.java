@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -61,10 +62,11 @@ final class Contest {
      * Makes the calls from one thread, in each order. One call may take away the argument of another, as when a message
      * is received twice. The code need not cope with that, but if it does alone, it must also do so with threads.
      *
+     * @param used receives each instance after the calls
      * @return whether the code copes
      * @throws Divergence if it fails although all arguments are possible
      */
-    boolean rehearse() {
+    boolean rehearse(Consumer<Object> used) {
         for (List<Event> order : orders(race.one(), race.other())) {
             try (Run run = new Run(setting, race.place().initial())) {
                 run.walkTo(race.place());
@@ -73,6 +75,7 @@ final class Contest {
                     return false;
                 }
                 isTrusted &= run.doubts().size() == doubts;
+                used.accept(run.instance());
                 repeatAfterwards(run);
             }
         }

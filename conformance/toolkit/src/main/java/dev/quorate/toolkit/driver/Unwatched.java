@@ -1,5 +1,6 @@
 package dev.quorate.toolkit.driver;
 
+import dev.quorate.checker.model.BadInputException;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -27,7 +28,11 @@ final class Unwatched {
 
     private Unwatched() {}
 
-    /** The simple names of their classes, among all that the fields of an object lead to. */
+    /**
+     * The simple names of their classes, among all that the fields of an object lead to.
+     *
+     * @throws BadInputException if the class of a field cannot be loaded
+     */
     static Set<String> in(Object root) {
         Set<String> found = new TreeSet<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -60,7 +65,7 @@ final class Unwatched {
         }
         List<Object> values = new ArrayList<>();
         for (Class<?> type = object.getClass(); !isOfJdk(type); type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
+            for (Field field : fields(type)) {
                 if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
                     try {
                         values.add(field.get(object));
@@ -71,6 +76,18 @@ final class Unwatched {
             }
         }
         return Collections.unmodifiableList(values);
+    }
+
+    private static Field[] fields(Class<?> type) {
+        try {
+            return type.getDeclaredFields();
+        } catch (NoClassDefFoundError e) {
+            // Lincheck would fail in the same place.
+            throw new BadInputException(
+                    "underThreads() needs the classes of all fields of %s on the class path, but misses %s"
+                            .formatted(type.getName(), e.getMessage()),
+                    e);
+        }
     }
 
     private static boolean isOfJdk(Class<?> type) {
