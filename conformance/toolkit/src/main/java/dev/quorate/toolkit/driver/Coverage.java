@@ -31,7 +31,9 @@ final class Coverage {
 
     private final Run.Setting setting;
     private final Moves moves;
-    private final Map<Set<State>, Place> places = new HashMap<>();
+    private final Map<Key, Place> places = new HashMap<>();
+    private final Set<Set<State>> positions = new HashSet<>();
+    private final Set<Set<State>> trusted = new HashSet<>();
     private final List<Place> order = new ArrayList<>();
     private final Set<State> begun = new HashSet<>();
     private final Map<Method, Map<Outcome, Long>> counts = new HashMap<>();
@@ -46,6 +48,8 @@ final class Coverage {
     /** A run that follows the spec only if the code has refused a step without showing it. */
     record Doubt(State initial, List<Event> events) {}
 
+    private record Key(Set<State> position, Set<State> trusted) {}
+
     Coverage(Run.Setting setting) {
         this.setting = setting;
         moves = setting.moves();
@@ -56,15 +60,27 @@ final class Coverage {
         return order;
     }
 
-    /** The place for a position; null if there is none yet. */
-    Place at(Set<State> position) {
-        return places.get(position);
+    /** The place for a position and its {@linkplain Run#trusted trusted} part; null if there is none yet. */
+    Place at(Set<State> position, Set<State> trustedPart) {
+        return places.get(new Key(position, trustedPart));
     }
 
-    /** Adds a place, unless there is one for its position. Returns the one that is there afterwards. */
+    /**
+     * Whether a run is at no place, but one place has its position and another its trusted part. There are too many
+     * such pairs to visit them all.
+     */
+    boolean isBetweenPlaces(Run run) {
+        return at(run.position(), run.trusted()) == null
+                && positions.contains(run.position())
+                && trusted.contains(run.trusted());
+    }
+
+    /** Adds a place, unless there is one like it. Returns the one that is there afterwards. */
     Place add(Place place) {
-        return places.computeIfAbsent(place.position, unknown -> {
+        return places.computeIfAbsent(new Key(place.position, place.trusted), unknown -> {
             order.add(place);
+            positions.add(place.position);
+            trusted.add(place.trusted);
             held += place.position.size();
             if (held > MOST_HELD) {
                 throw new BadInputException(("%s.state() leaves open too many states of the spec. Let it show more"
@@ -161,7 +177,7 @@ final class Coverage {
      */
     Report report(String title, long notTried, Duration time) {
         Set<State> reached = new HashSet<>();
-        places.keySet().forEach(reached::addAll);
+        positions.forEach(reached::addAll);
         Map<String, Report.Calls> actions = new TreeMap<>();
         moves.neverEnabled().forEach(action -> actions.put(action, new Report.Calls(0, 0, 0)));
         setting.code().actions().forEach((method, action) -> {
@@ -187,7 +203,6 @@ final class Coverage {
                 actions,
                 List.copyOf(moves.notPassed().values()),
                 notTriedEverywhere,
-                moves.neverTried(),
                 setting.code().byParts());
     }
 

@@ -132,7 +132,7 @@ final class EveryStep {
             for (Event event : moves.enabled(place.position)) {
                 left.get(place).add(event);
                 Set<State> after = moves.after(place.position, event);
-                if (coverage.at(after) == null && isCertain(event, after)) {
+                if (coverage.at(after, after) == null && isCertain(event, after)) {
                     found.add(coverage.add(new Place(after, after, place, event)));
                 }
             }
@@ -148,7 +148,7 @@ final class EveryStep {
     }
 
     private void walk(Run run) {
-        Place place = coverage.at(run.position());
+        Place place = coverage.at(run.position(), run.trusted());
         while (place != null && run.events().size() < LONGEST_RUN) {
             tryDisabled(run, place);
             Event event = left.get(place).poll();
@@ -160,6 +160,9 @@ final class EveryStep {
                     return;
                 }
                 run.step(event);
+            }
+            if (coverage.isBetweenPlaces(run)) {
+                return;
             }
             place = coverage.moved(run, place, event);
             discover(List.of(place));
@@ -174,7 +177,7 @@ final class EveryStep {
     Divergence nearest(Divergence found, Shrinker replay) {
         if (found.kind() == Divergence.Kind.HANGS) {
             // The code would only hang again.
-            Place place = coverage.at(found.position());
+            Place place = coverage.at(found.position(), found.position());
             return place == null || found.events().isEmpty() ? found : found.after(place.events());
         }
         // Earlier places come first, and their steps that were already carried out are right.

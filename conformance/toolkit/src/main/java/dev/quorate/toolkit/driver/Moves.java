@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,13 +36,8 @@ final class Moves {
     private final Set<State> inside = new LinkedHashSet<>();
     private final Map<State, Set<Event>> disabled = new HashMap<>();
 
-    /**
-     * The events that TLC does not reach in a state, because of a condition around them. That may also keep out
-     * senseless arguments. So such an event counts as disabled only if another state enables it.
-     */
-    private final Map<State, Set<Event>> unreached = new HashMap<>();
-
-    private final Set<Event> everEnabled = new HashSet<>();
+    /** The events that TLC gets to in some state, whether it then finds them enabled or not. */
+    private final Set<Event> reached = new HashSet<>();
 
     private final List<State> initial;
     private final Results results;
@@ -122,10 +116,7 @@ final class Moves {
     Set<Event> disabled(Set<State> position) {
         Set<Event> enabled = enabled(position);
         Set<Event> refused = new LinkedHashSet<>();
-        for (State state : position) {
-            refused.addAll(disabled.get(state));
-            unreached.get(state).stream().filter(everEnabled::contains).forEach(refused::add);
-        }
+        position.forEach(state -> refused.addAll(disabled.get(state)));
         refused.removeAll(enabled);
         return refused;
     }
@@ -133,9 +124,17 @@ final class Moves {
     /** Whether the arguments of an event are possible in these states. Only races call the code with others. */
     boolean isPossible(Set<State> position, Event event) {
         return position.stream()
-                .anyMatch(state -> from(state).containsKey(event)
-                        || disabled.get(state).contains(event)
-                        || (unreached.get(state).contains(event) && everEnabled.contains(event)));
+                .anyMatch(state ->
+                        from(state).containsKey(event) || disabled.get(state).contains(event));
+    }
+
+    /**
+     * Whether a condition around the action has rejected this event in every state so far. That may be a check which
+     * the code must make, as in {@code Trusted(m) /\ Receive(m)}. Or it only keeps out a senseless argument, as in
+     * {@code leader # Nil /\ Beat(leader)}.
+     */
+    boolean isAlwaysKeptOut(Event event) {
+        return !reached.contains(event);
     }
 
     /** The states to which the spec's steps for an event lead. */
@@ -171,7 +170,8 @@ final class Moves {
             Set<State> outcomes = from(state).get(event);
             boolean fits;
             if (outcomes == null) {
-                fits = results.fitsDisabled(event, reply);
+                fits = results.fitsDisabled(event, reply)
+                        || (reply.thrown() instanceof Exception && isAlwaysKeptOut(event));
             } else if (isSilent) {
                 fits = mayIgnore;
             } else {
@@ -220,22 +220,31 @@ final class Moves {
         return known.computeIfAbsent(state, unknown -> {
             Map<Event, Set<State>> steps = new LinkedHashMap<>();
             Set<List<Call>> possible = new LinkedHashSet<>();
-            Set<Call> carriedOut = new HashSet<>();
+            Map<Call, Set<Call>> carriedOut = new HashMap<>();
             for (Step step : graph.steps(state)) {
-                boolean hasMethod = add(state, step, steps);
                 possible.add(step.calls());
-                carriedOut.addAll(hasMethod ? step.calls() : List.of());
+                for (Match match : add(state, step, steps)) {
+                    carriedOut
+                            .computeIfAbsent(match.call(), call -> new HashSet<>())
+                            .add(match.taken());
+                }
             }
-            everEnabled.addAll(steps.keySet());
             possible.addAll(graph.disabled(state));
-            Stream<Match> reached = matches(possible, call -> graph.choices(state, call, Optional.empty()));
-            disabled.put(state, others(reached, steps.keySet()));
+            Set<Event> others = new LinkedHashSet<>();
+            matches(possible, call -> graph.choices(state, call, Optional.empty()))
+                    .forEach(match -> others.add(match.event()));
+            reached.addAll(steps.keySet());
+            reached.addAll(others);
             possible.addAll(graph.unreached(state));
-            // Where a method carries out an action, the code may ignore a choice that only another arm of an IF makes.
-            Stream<Match> all = matches(possible, call -> graph.choicesInEveryArm(state, call))
-                    .filter(match -> !carriedOut.contains(match.call()));
-            unreached.put(
-                    state, others(all.filter(match -> !disabled.get(state).contains(match.event())), steps.keySet()));
+            matches(possible, call -> graph.choicesInOtherArms(state, call))
+                    .filter(match -> !others.contains(match.event()))
+                    // An overload may ignore a choice that only another arm of an IF makes.
+                    .filter(match -> carriedOut.getOrDefault(match.call(), Set.of()).stream()
+                            .noneMatch(taken -> agree(taken, match.taken())))
+                    .forEach(match -> others.add(match.event()));
+            others.removeAll(steps.keySet());
+            // There is one for each state, and many are empty.
+            disabled.put(state, others.isEmpty() ? Set.of() : others);
             return steps;
         });
     }
@@ -244,16 +253,20 @@ final class Moves {
         return possible.stream().flatMap(calls -> code.events(calls, choices, false).stream());
     }
 
-    private static Set<Event> others(Stream<Match> matches, Set<Event> enabled) {
-        Set<Event> others = matches.map(Match::event)
-                .filter(event -> !enabled.contains(event))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        // There is one for each state, and most are empty.
-        return others.isEmpty() ? Set.of() : others;
+    /** Whether two ways through an action give the same values to the names that both have. */
+    private static boolean agree(Call one, Call other) {
+        List<String> names = one.action().parameters();
+        return names.stream()
+                .filter(other.action().parameters()::contains)
+                .allMatch(name -> argument(one, name).equals(argument(other, name)));
     }
 
-    /** Adds the events for a step, and returns whether there are any. */
-    private boolean add(State state, Step step, Map<Event, Set<State>> steps) {
+    private static Value argument(Call call, String name) {
+        return call.arguments().get(call.action().parameters().indexOf(name));
+    }
+
+    /** Adds the events for a step, and returns them. */
+    private List<Match> add(State state, Step step, Map<Event, Set<State>> steps) {
         Optional<State> to = Optional.of(step.to());
         Function<Call, List<Call>> choices = call -> graph.choices(state, call, to);
         List<Match> matches = code.events(step.calls(), choices, true);
@@ -276,7 +289,7 @@ final class Moves {
                 noteChoices(state, match, outcomes);
             }
         }
-        return !matches.isEmpty();
+        return matches;
     }
 
     /** Whether the spec says what a method must return for this step. */
@@ -342,27 +355,12 @@ final class Moves {
                 .toList();
     }
 
-    /** For each method, an event that was never tried because no state enables it and TLC never reaches it. */
-    List<String> neverTried() {
-        Set<Event> tried = new HashSet<>(everEnabled);
-        disabled.values().forEach(tried::addAll);
-        Map<Method, String> examples = new HashMap<>();
-        unreached.values().stream()
-                .flatMap(Set::stream)
-                .distinct()
-                .filter(event -> !tried.contains(event))
-                .forEach(event ->
-                        examples.merge(event.method(), event.toString(), BinaryOperator.minBy(String::compareTo)));
-        return examples.values().stream().sorted().toList();
-    }
-
     /** The methods for which a state lacks arguments that another one has. There, nothing tests their guards. */
     Set<Method> notTriedEverywhere() {
         Set<Event> all = new HashSet<>();
         known.forEach((state, steps) -> {
             all.addAll(steps.keySet());
             all.addAll(disabled.get(state));
-            all.addAll(unreached.get(state));
         });
         Set<Method> methods = new HashSet<>();
         for (Event event : all) {

@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
  * @param notPassed the actions whose method does not take a choice, each with the method that would
  * @param notTriedEverywhere the actions whose arguments depend on the state, as in {@code \E m \in msgs}. They were
  *     not tried with arguments that only other states offer
- * @param neverTried for each action, an example of arguments that a condition around it rejects in every state
  * @param byParts the actions that have no method, and that the methods of their parts carried out
  */
 public record Report(
@@ -42,7 +41,6 @@ public record Report(
         Map<String, Calls> actions,
         List<String> notPassed,
         Set<String> notTriedEverywhere,
-        List<String> neverTried,
         Set<String> byParts) {
     private static final int MOST = 3;
 
@@ -78,7 +76,6 @@ public record Report(
         }
         line(text, "no method, but its parts have", String.join(", ", byParts));
         line(text, "tried only with the arguments that each state offers", String.join(", ", notTriedEverywhere));
-        neverTried.forEach(event -> line(text, "not tested", "the condition around the action that rejects " + event));
         line(text, "not compared", String.join(", ", notCompared));
         notPassed.forEach(choice -> line(text, "not tested", choice));
         notTaken.stream()

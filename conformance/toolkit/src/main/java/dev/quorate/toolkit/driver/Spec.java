@@ -55,9 +55,12 @@ import java.util.stream.Stream;
  * <p>The check carries out every step of the model. Where the spec does not enable an action, its method must change
  * nothing; it may throw an exception. That also holds if a guard in {@code Next}, an {@code IF} or a {@code CASE}
  * disables it. An action is only tried with arguments that are possible in that state. In {@code \E m \in msgs :
- * Receive(m)}, these are the messages in {@code msgs}. The report names such actions. Behind such a condition, it is
- * only tried with arguments that some state enables, so that {@code leader # Nil /\ Beat(leader)} never passes Nil. The
- * report gives an example of the others. To test a check of rights or validity, write it as a conjunct of the action.
+ * Receive(m)}, these are the messages in {@code msgs}. The report names such actions.
+ *
+ * <p>A condition around an action may reject an argument in every state. In {@code Trusted(m) /\ Receive(m)}, that is a
+ * check which the code must make. In {@code leader # Nil /\ Beat(leader)}, it only keeps out Nil. The toolkit cannot
+ * tell these apart, so it tries both, and accepts any exception. If the method acts on such an argument, the test ends
+ * undecided, with a {@link BadInputException}. Then add the check to the code, or to the method of your test.
  *
  * <p><b>Choices.</b> An action may choose a value itself, as in {@code Receive(n) == \E m \in msgs : …}, in PlusCal's
  * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
@@ -420,6 +423,7 @@ public final class Spec {
     }
 
     private ConformanceError error(Run.Setting setting, Divergence found, List<String> reasons, String repeat) {
+        refuseKeptOut(setting, found);
         // The first line says whether the last event is enabled.
         List<String> events = new ArrayList<>();
         for (Done done : found.events()) {
@@ -435,5 +439,22 @@ public final class Spec {
             failure.repeat(repeat);
         }
         return new ConformanceError("\n" + failure, found.getCause());
+    }
+
+    /** The code is not blamed for an argument that may be senseless, but it does not pass either. */
+    private void refuseKeptOut(Run.Setting setting, Divergence found) {
+        List<Event> events = Shrinker.events(found);
+        // Only a repeatable run is shortened to the events that matter.
+        events.stream()
+                .skip(found.kind() == Divergence.Kind.REPEATABLE ? 0 : Math.max(0, events.size() - 1))
+                .filter(setting.moves()::isAlwaysKeptOut)
+                .findFirst()
+                .ifPresent(event -> {
+                    throw new BadInputException("""
+                            cannot tell whether %s: the code does not refuse %s.
+                            A condition around the action rejects that in every state that was seen.
+                            If a caller can pass it, the code lacks a check. If not, let the method of your test refuse it.
+                            The calls were: %s""".formatted(title(setting, false), event, events));
+                });
     }
 }

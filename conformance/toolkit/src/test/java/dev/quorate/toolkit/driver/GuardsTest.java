@@ -4,8 +4,11 @@ import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
 import static dev.quorate.toolkit.driver.SmallSpecs.failure;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.quorate.checker.model.BadInputException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -128,16 +131,67 @@ class GuardsTest {
         assertEquals(2, report.steps());
     }
 
-    @Test
-    void theReportNamesAnArgumentThatEveryStateRejects() {
-        String next = "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ \\E c \\in 1..2 : IF c = 1 THEN Add(c) ELSE FALSE\n";
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ \\E c \\in 1..2 : IF c = 1 THEN Add(c) ELSE FALSE",
+                "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ \\E c \\in 1..(2 - n) : c = 1 /\\ Add(c)",
+                "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ Add(1) \\/ IF n > 2 THEN \\E c \\in 2..999 : Add(c) ELSE FALSE"
+            })
+    void codeThatActsOnAnArgumentThatEveryStateRejectsDoesNotPass(String definitions) {
+        class Checking extends Till {
+            @Override
+            void add(int c) {
+                super.add(c == 1 ? c : 0);
+            }
+        }
+        Spec spec = spec(folder, TILL + definitions + "\n");
+        spec.isFollowedBy(Checking::new);
         assertHas(
-                "not tested: the condition around the action that rejects Add(2)",
-                spec(folder, TILL + next).isFollowedBy(Till::new));
+                "cannot tell whether Till follows Small.tla: the code does not refuse Add(2)",
+                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Till::new)));
     }
 
     @Test
-    void anArgumentThatOnlyItsGuardKeepsOutIsNotTried() {
+    void anIfUnderAChoiceIsTestedForEachValue() {
+        class Keys {
+            record State(Set<Integer> locked, int n) {}
+
+            final Set<Integer> locked = new HashSet<>();
+            int n;
+
+            void lock(int k) {
+                locked.add(k);
+            }
+
+            void put(int k, int v) {
+                n = locked.contains(k) ? n : v;
+            }
+
+            State state() {
+                return new State(Set.copyOf(locked), n);
+            }
+        }
+        class OneIsEnough extends Keys {
+            @Override
+            void put(int k, int v) {
+                n = locked.size() == 2 ? n : v;
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES locked, n
+                Init == locked = {} /\\ n = 0
+                Lock(k) == locked' = locked \\cup {k} /\\ n' = n
+                Put == /\\ locked' = locked
+                       /\\ \\E k \\in 1..2 : IF k \\in locked THEN n' = n ELSE \\E v \\in 0..1 : n' = v
+                Next == Put \\/ \\E k \\in 1..2 : Lock(k)
+                """);
+        spec.isFollowedBy(Keys::new);
+        assertHas("event Put(1, 1) after Lock(1)", failure(spec, OneIsEnough::new));
+    }
+
+    @Test
+    void anyExceptionRefusesAnArgumentThatEveryStateRejects() {
         class Strict extends Till {
             @Override
             void add(int c) {

@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Code that does less than its spec, random steps, and the end of an instance. */
 @Tag("long")
@@ -123,6 +125,43 @@ class ModesTest {
         assertHas("has never carried out Save", failure(spec.asRefinement(), NeverSaving::new));
         assertHas("has never carried out Save", failure(spec.asRefinement().underRandomSteps(1), NeverSaving::new));
         assertHas("never carried out: Save", spec.asRefinement("Save").isFollowedBy(NeverSaving::new));
+    }
+
+    /** After Connect, and also after a further Disconnect, the spec may be open or closed. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Connect \\/ Disconnect \\/ Send", "Send \\/ Disconnect \\/ Connect"})
+    void aRefinementReachesWhatAHiddenVariableGuards(String next) {
+        class Connection {
+            record State(int sent) {}
+
+            boolean open;
+            int sent;
+
+            void connect() {
+                open = true;
+            }
+
+            void disconnect() {
+                open = false;
+            }
+
+            void send() {
+                sent += open && sent < 3 ? 1 : 0;
+            }
+
+            State state() {
+                return new State(sent);
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES open, sent
+                Init == open = FALSE /\\ sent = 0
+                Connect == ~open /\\ open' = TRUE /\\ sent' = sent
+                Disconnect == open /\\ open' = FALSE /\\ sent' = sent
+                Send == open /\\ sent < 3 /\\ sent' = sent + 1 /\\ open' = open
+                Next == %s
+                """.formatted(next));
+        assertEquals(8, spec.asRefinement().isFollowedBy(Connection::new).states());
     }
 
     /** A lone {@code Save(1)} would also fail, with a NullPointerException. */

@@ -140,7 +140,8 @@ public interface SpecGraph extends AutoCloseable {
 
     /**
      * The same for the actions that TLC does not reach in a state, because of an IF, a CASE or a guard around them.
-     * Their arguments may make no sense, as in {@code leader # Nil /\ Beat(leader)}. Those from huge sets are left out.
+     * Their arguments may make no sense, as in {@code leader # Nil /\ Beat(leader)}. Of a huge set, only the first values
+     * are taken, and only in one state.
      */
     List<List<Call>> unreached(State state);
 
@@ -154,8 +155,8 @@ public interface SpecGraph extends AutoCloseable {
      */
     List<Call> choices(State from, Call call, Optional<State> to);
 
-    /** All possible choices, also in those arms of an IF or a CASE that the state does not select. */
-    List<Call> choicesInEveryArm(State from, Call call);
+    /** The possible choices, and those of the other arms of an IF or a CASE whose selected arm makes none. */
+    List<Call> choicesInOtherArms(State from, Call call);
 
     /** The names of the actions that consist of no other actions. */
     List<String> actions();

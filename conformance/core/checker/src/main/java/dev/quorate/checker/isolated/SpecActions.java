@@ -215,12 +215,14 @@ public final class SpecActions {
                     && leadsToAction(branch.formula, branch.isInAction())
                     && !tooLarge.contains(branch.formula)) {
                 for (SemanticNode part : parts(branch.formula, branch.isInAction())) {
-                    List<Branch> inside = enter(branch, part, state, unreachedLeft < 0 ? 0 : MOST_UNREACHED + 1);
-                    unreachedLeft -= is(branch.formula, EXISTS) ? inside.size() : 0;
+                    List<Branch> inside = enter(branch, part, state, unreachedLeft <= 0 ? 0 : MOST_UNREACHED + 1);
+                    for (Branch inner : inside) {
+                        if (!is(branch.formula, EXISTS) || unreachedLeft-- > 0) {
+                            findUnreached(inner, state, skipped);
+                        }
+                    }
                     if (inside.size() > MOST_UNREACHED) {
                         tooLarge.add(branch.formula);
-                    } else if (unreachedLeft >= 0) {
-                        inside.forEach(inner -> findUnreached(inner, state, skipped));
                     }
                 }
             } else if (definition != null

@@ -3,6 +3,7 @@ package dev.quorate.checker.isolated;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tla2sany.semantic.FormalParamNode;
@@ -55,6 +56,14 @@ public final class SpecChoices {
     /** The value of a bound name, or the new value of a variable. */
     public record Choice(String name, dev.quorate.checker.value.Value value) {}
 
+    /** An arm of an IF or a CASE. The condition of ELSE and OTHER is null. */
+    private record Arm(SemanticNode condition, SemanticNode result) {
+        static Arm of(SemanticNode pair) {
+            SemanticNode[] parts = ((OpApplNode) pair).getArgs();
+            return new Arm(parts[0], parts[1]);
+        }
+    }
+
     SpecChoices(Tool tool, TLCState from, TLCState to) {
         this.tool = tool;
         this.from = from;
@@ -64,11 +73,12 @@ public final class SpecChoices {
     /**
      * The ways through an action. Each lists its choices in the order in which the spec makes them.
      *
-     * @param inEveryArm whether to take all arms of an IF or a CASE. It must be false if there is a step
+     * @param inOtherArms whether to take all arms of an IF or a CASE if the selected one makes no choice. It
+     *     must be false if there is a step
      */
-    public Set<List<Choice>> of(SpecActions.Call call, boolean inEveryArm) {
-        ignoresConditions = inEveryArm;
-        unguardedLeft = inEveryArm ? SpecActions.MOST_UNREACHED : MOST_UNGUARDED;
+    public Set<List<Choice>> of(SpecActions.Call call, boolean inOtherArms) {
+        ignoresConditions = inOtherArms;
+        unguardedLeft = inOtherArms ? SpecActions.MOST_UNREACHED : MOST_UNGUARDED;
         return ways(call.body(), call.context());
     }
 
@@ -95,12 +105,9 @@ public final class SpecChoices {
             return switch (application.getOperator().getName().toString()) {
                 case "$ConjList", "\\land" -> all(parts, context);
                 case "$DisjList", "\\lor" -> any(List.of(parts), context);
-                case "$IfThenElse" ->
-                    ignoresConditions
-                            ? any(List.of(parts[1], parts[2]), context)
-                            : ways(parts[isTrue(parts[0], context) ? 1 : 2], context);
+                case "$IfThenElse" -> arms(List.of(new Arm(parts[0], parts[1]), new Arm(null, parts[2])), context);
                 case "=>" -> ignoresConditions || isTrue(parts[0], context) ? ways(parts[1], context) : NO_CHOICE;
-                case "$Case" -> any(arms(parts, context), context);
+                case "$Case" -> arms(Stream.of(parts).map(Arm::of).toList(), context);
                 case "$BoundedExists" -> exists(application, context);
                 case "\\in" -> element(application, context);
                 default -> definition(application, context);
@@ -151,14 +158,28 @@ public final class SpecChoices {
         return ways;
     }
 
-    /** The first arm of a CASE whose condition holds, as in TLC. Or all arms. */
-    private List<SemanticNode> arms(SemanticNode[] arms, Context context) {
-        return Stream.of(arms)
-                .map(arm -> ((OpApplNode) arm).getArgs())
-                .filter(arm -> ignoresConditions || arm[0] == null || isTrue(arm[0], context))
-                .limit(ignoresConditions ? arms.length : 1)
-                .<SemanticNode>map(arm -> arm[1])
-                .toList();
+    /** The ways through the selected arm. If it makes no choice, the other arms may count, too. */
+    private Set<List<Choice>> arms(List<Arm> arms, Context context) {
+        Optional<Arm> selected = selected(arms, context);
+        Set<List<Choice>> ways = new LinkedHashSet<>(
+                selected.map(arm -> ways(arm.result, context)).orElseGet(this::unknown));
+        if (ignoresConditions && ways.equals(NO_CHOICE)) {
+            arms.stream()
+                    .filter(arm -> !selected.equals(Optional.of(arm)))
+                    .forEach(arm -> ways.addAll(ways(arm.result, context)));
+        }
+        return ways;
+    }
+
+    /** The first arm whose condition holds, as in TLC. Behind a false guard, a condition may have no value. */
+    private Optional<Arm> selected(List<Arm> arms, Context context) {
+        try {
+            return arms.stream()
+                    .filter(arm -> arm.condition == null || isTrue(arm.condition, context))
+                    .findFirst();
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     private Set<List<Choice>> exists(OpApplNode quantifier, Context context) {

@@ -199,17 +199,17 @@ final class GraphEvaluator implements SpecGraph {
     }
 
     @Override
-    public List<Call> choicesInEveryArm(State from, Call call) {
+    public List<Call> choicesInOtherArms(State from, Call call) {
         return choices(from, call, Optional.empty(), true);
     }
 
-    private List<Call> choices(State from, Call call, Optional<State> to, boolean inEveryArm) {
+    private List<Call> choices(State from, Call call, Optional<State> to, boolean inOtherArms) {
         SpecChoices choices = spec.choices(new GraphState(from.tlc()), to.map(state -> new GraphState(state.tlc())));
         List<SpecActions.Call> formulas = found(from).formulas.get(call);
         return evaluated(
                 () -> "the choices of " + call,
                 () -> formulas.stream()
-                        .flatMap(formula -> choices.of(formula, inEveryArm).stream())
+                        .flatMap(formula -> choices.of(formula, inOtherArms).stream())
                         .distinct()
                         .map(way -> with(call, way))
                         .toList());
