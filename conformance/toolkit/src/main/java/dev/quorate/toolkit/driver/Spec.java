@@ -60,7 +60,8 @@ import java.util.stream.Stream;
  * <p>A condition around an action may reject an argument in every state. In {@code Trusted(m) /\ Receive(m)}, that is a
  * check which the code must make. In {@code leader # Nil /\ Beat(leader)}, it only keeps out Nil. The toolkit cannot
  * tell these apart, so it tries both, and accepts any exception. If the method acts on such an argument, the test ends
- * undecided, with a {@link BadInputException}. Then add the check to the code, or to the method of your test.
+ * undecided, with a {@link BadInputException}. Then add the check to the code, or to the method of your test. A
+ * conjunct in front of constant arguments, as in {@code \E i, j \in Node : i # j /\ Send(i, j)}, is an ordinary guard.
  *
  * <p><b>Choices.</b> An action may choose a value itself, as in {@code Receive(n) == \E m \in msgs : …}, in PlusCal's
  * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
@@ -92,6 +93,8 @@ public final class Spec {
 
     /** How much of the model is looked at before random steps begin. It shows which actions need a method. */
     private static final int FIRST_STATES = 1_000;
+
+    private static final int LAST_CALLS = 10;
 
     private final Path file;
     private Optional<String> model = Optional.empty();
@@ -413,6 +416,7 @@ public final class Spec {
                     .over(
                             () -> {
                                 Divergence shortest = shorten.apply(found, new Shrinker(setting));
+                                refuseKeptOut(setting, shortest);
                                 error.set(error(setting, shortest, new Refusals(setting).behind(shortest), repeat));
                             },
                             Divergence::hanging);
@@ -423,7 +427,6 @@ public final class Spec {
     }
 
     private ConformanceError error(Run.Setting setting, Divergence found, List<String> reasons, String repeat) {
-        refuseKeptOut(setting, found);
         // The first line says whether the last event is enabled.
         List<String> events = new ArrayList<>();
         for (Done done : found.events()) {
@@ -444,17 +447,26 @@ public final class Spec {
     /** The code is not blamed for an argument that may be senseless, but it does not pass either. */
     private void refuseKeptOut(Run.Setting setting, Divergence found) {
         List<Event> events = Shrinker.events(found);
-        // Only a repeatable run is shortened to the events that matter.
-        events.stream()
-                .skip(found.kind() == Divergence.Kind.REPEATABLE ? 0 : Math.max(0, events.size() - 1))
-                .filter(setting.moves()::isAlwaysKeptOut)
-                .findFirst()
-                .ifPresent(event -> {
-                    throw new BadInputException("""
-                            cannot tell whether %s: the code does not refuse %s.
-                            A condition around the action rejects that in every state that was seen.
-                            If a caller can pass it, the code lacks a check. If not, let the method of your test refuse it.
-                            The calls were: %s""".formatted(title(setting, false), event, events));
-                });
+        List<Event> keptOut =
+                events.stream().filter(setting.moves()::isAlwaysKeptOut).toList();
+        if (keptOut.isEmpty()) {
+            return;
+        }
+        // An earlier one may have damaged a hidden variable. It is harmless if the code also fails without it.
+        List<Event> others = events.stream()
+                .filter(event -> !setting.moves().isAlwaysKeptOut(event))
+                .toList();
+        if (keptOut.contains(events.get(events.size() - 1))
+                || (found.kind() == Divergence.Kind.REPEATABLE
+                        && new Shrinker(setting).of(found.initial(), others).isEmpty())) {
+            throw new BadInputException("""
+                    cannot tell whether %s: the code does not refuse %s.
+                    A condition around the action rejects that in every state that was seen.
+                    If a caller can pass it, the code lacks a check. If not, let the method of your test refuse it.
+                    The last calls were: %s""".formatted(
+                            title(setting, false),
+                            keptOut.get(keptOut.size() - 1),
+                            events.subList(Math.max(0, events.size() - LAST_CALLS), events.size())));
+        }
     }
 }

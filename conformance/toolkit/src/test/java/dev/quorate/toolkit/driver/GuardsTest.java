@@ -153,6 +153,24 @@ class GuardsTest {
     }
 
     @Test
+    void hiddenDamageByAnArgumentThatEveryStateRejectsIsUndecided() {
+        class Damaged extends Till {
+            boolean isBroken;
+
+            @Override
+            void add(int c) {
+                isBroken |= c == 2;
+                super.add(isBroken ? 0 : c);
+            }
+        }
+        String next = "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ \\E c \\in 1..2 : IF c = 1 THEN Add(c) ELSE FALSE\n";
+        assertHas(
+                "The last calls were: [Add(2), Add(1)]",
+                assertThrows(
+                        BadInputException.class, () -> spec(folder, TILL + next).isFollowedBy(Damaged::new)));
+    }
+
+    @Test
     void anIfUnderAChoiceIsTestedForEachValue() {
         class Keys {
             record State(Set<Integer> locked, int n) {}
