@@ -5,6 +5,7 @@ import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.validation.Validation;
 import dev.quorate.harness.validation.ValidationProgress;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -78,10 +80,16 @@ final class LogSearch {
         if (reached.isEmpty()) {
             throw new BadInputException("the spec has no state in which the log may start");
         }
+        Optional<Failure> error = Optional.empty();
         while (explained < log.lines()) {
             TracedLog.Line line = log.line(Math.toIntExact(explained + 1));
             List<GraphState> after = follow(line);
-            if (after.isEmpty()) {
+            error = error.or(line::error);
+            if (after.isEmpty() && error.isPresent()) {
+                // The states that the error has cost, also at an earlier line, might have explained this one.
+                story = error.get().lines();
+                return Status.UNDECIDED;
+            } else if (after.isEmpty()) {
                 Mismatch closest = closestMismatch(line);
                 story = closest.describe(reached.size());
                 isDisabled = closest.isDisabled();

@@ -16,7 +16,6 @@ import dev.quorate.harness.log.LogLine;
 import dev.quorate.harness.validation.Validation;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,8 +86,7 @@ final class TracedLog implements AutoCloseable {
         private final int number;
         private final LogLine line;
 
-        /** The states in which TLC has failed to evaluate this event, with its messages. */
-        private final IdentityHashMap<GraphState, String> faults = new IdentityHashMap<>(0);
+        private Optional<Failure> error = Optional.empty();
 
         Line(int number) {
             this.number = number;
@@ -116,19 +114,24 @@ final class TracedLog implements AutoCloseable {
                     }
                 }
             } catch (RuntimeException e) {
-                faults.put(before, String.valueOf(e.getMessage()));
+                Failure failure = Failure.error("TLC cannot evaluate the spec for this line of the log");
+                describe(before, failure);
+                error = Optional.of(
+                        failure.quote(String.valueOf(e.getMessage())).trace(place().toString()));
             }
             return fits;
         }
 
+        /** Why {@link #fits} has failed in some state. */
+        Optional<Failure> error() {
+            return error;
+        }
+
         /** For each outcome that the spec allows for this event, its differences from the line. */
         List<List<String>> differences(GraphState before) {
-            fits(before);
-            return faults.containsKey(before)
-                    ? List.of()
-                    : evaluator.successors(before).stream()
-                            .map(after -> between(before, after))
-                            .toList();
+            return evaluator.successors(before).stream()
+                    .map(after -> between(before, after))
+                    .toList();
         }
 
         private List<String> between(GraphState before, GraphState after) {
@@ -148,11 +151,8 @@ final class TracedLog implements AutoCloseable {
             return differences;
         }
 
-        /** Why there is no outcome, if the reason is an error or the network, and not a condition of the action. */
+        /** Why there is no outcome, if the reason is the network, and not a condition of the action. */
         Optional<String> obstacle(GraphState before) {
-            if (faults.containsKey(before)) {
-                return Optional.of("TLC cannot evaluate the spec for this event here: " + faults.get(before));
-            }
             Optional<Value> received = line instanceof LogLine.Event event ? event.message() : Optional.empty();
             return received.flatMap(message -> undelivered(message, before));
         }

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 /**
  * Whether a log is a behaviour of its spec.
  *
- * @param status OK if the spec explains every line; UNDECIDED if too many states agree with the log, or time or memory
- *     ran out
+ * @param status OK if the spec explains every line; UNDECIDED if too many states agree with the log, if TLC cannot
+ *     evaluate the spec at a line, or if time or memory ran out
  * @param files the log
  * @param lines the number of lines in the log, without the header
  * @param explained how many lines from the start, including those with Init, are a behaviour of the spec
@@ -52,8 +52,7 @@ public record Validation(
      *
      * @param files one file, or one for each process
      * @param library the folders of the specs
-     * @throws BadInputException if the log is invalid or belongs to another spec, or if TLC cannot evaluate the trace
-     *     spec
+     * @throws BadInputException if the log is invalid or belongs to another spec, or if TLC cannot read the trace spec
      */
     public static Validation of(
             String spec, List<Path> files, List<Path> library, TlcOptions options, Consumer<String> progress) {

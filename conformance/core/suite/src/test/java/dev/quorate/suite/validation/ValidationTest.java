@@ -160,6 +160,22 @@ class ValidationTest {
         assertTrue(refusal.getMessage().endsWith("Next has no action for the event Retry"), refusal::getMessage);
     }
 
+    /** The log is right, and the mistake is in the spec. */
+    @Test
+    void aLineAtWhichTlcCannotEvaluateTheSpecIsUndecided() throws IOException {
+        String spec = Files.readString(Repository.ROOT.resolve("specs/replication/Abd.tla"));
+        Files.writeString(folder.resolve("Abd.tla"), spec.replace("Asks(n, nodes[n]) # {}", "nodes[n].missing"));
+        List<Path> library =
+                Stream.concat(Stream.of(folder), library().stream()).toList();
+
+        Validation validation =
+                Validation.of("abd", List.of(committed("abd")), library, TlcOptions.DEFAULT, text -> {});
+
+        String story = String.join("\n", validation.story());
+        assertEquals(Status.UNDECIDED, validation.status(), story);
+        assertTrue(story.contains("TLC cannot evaluate the spec") && story.contains("missing"), story);
+    }
+
     @Test
     void aTraceSpecThatTlcCannotEvaluateIsReported() throws IOException {
         Path log = RandomWalk.write(folder.resolve("a.ndjson"), 42, 50, 100);
