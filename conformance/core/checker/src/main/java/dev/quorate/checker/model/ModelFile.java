@@ -138,14 +138,23 @@ public final class ModelFile {
                 reader.configuration(reader.constants(), List.of()));
     }
 
-    /** Gives constants new values in a configuration. Only an assignment on its own, indented line is changed. */
+    /** Gives new values to those of these constants that a configuration assigns. */
     public static String withValues(String configuration, Map<String, Value> constants) {
-        return Pattern.compile("(?m)^ +(\\w+) (=|<-) .*")
-                .matcher(configuration)
-                .replaceAll(line -> Matcher.quoteReplacement(
-                        constants.containsKey(line.group(1))
-                                ? line.group(1) + " = " + constants.get(line.group(1))
-                                : line.group()));
+        StringBuilder text = new StringBuilder(configuration);
+        List<MatchResult> starts = Pattern.compile(ASSIGNMENT + "|" + SECTION)
+                .matcher(code(configuration))
+                .results()
+                .toList();
+        // From the end, so that the earlier positions stay valid.
+        int end = configuration.length();
+        for (int i = starts.size() - 1; i >= 0; i--) {
+            String name = starts.get(i).group(1);
+            if (name != null && constants.containsKey(name)) {
+                text.replace(starts.get(i).start(), end, name + " = " + constants.get(name) + "\n");
+            }
+            end = starts.get(i).start();
+        }
+        return text.toString();
     }
 
     /** Says which constant gets a value although no module declares it. TLC ignores such a constant. */

@@ -8,11 +8,13 @@ import dev.quorate.checker.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ModelFileTest {
     @TempDir
@@ -31,6 +33,21 @@ class ModelFileTest {
         assertEquals(
                 Map.of("Label", Value.of("zone=utc"), "Hours", Value.of(12)),
                 model.configuration().constants());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CONSTANTS\n    Hours = 12\n    Label = \"Hours = 1\"\nINVARIANT Safe",
+                "CONSTANTS Hours=12 Label = \"Hours = 1\" INVARIANT Safe",
+                "CONSTANT Label = \"Hours = 1\"\nCONSTANT\n\tHours <- Twelve INVARIANT Safe",
+                "INVARIANT Safe CONSTANTS Label = \"Hours = 1\" (* Hours = 6 *)\n  Hours = {1,\n  2} \\* at the end"
+            })
+    void aConstantGetsANewValueWhereverItIsAssigned(String text) throws IOException {
+        Model.Configuration changed =
+                read(ModelFile.withValues(text, Map.of("Hours", Value.of(24)))).configuration();
+        assertEquals(Map.of("Label", Value.of("Hours = 1"), "Hours", Value.of(24)), changed.constants());
+        assertEquals(List.of("Safe"), changed.invariants());
     }
 
     @Test
