@@ -1,5 +1,6 @@
 package dev.quorate.harness.check;
 
+import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.binding.Binding;
@@ -175,6 +176,8 @@ public record Simulated(
         if (log.isEmpty()) {
             return Simulator.simulate(binding, options, clients, progress);
         }
+        // Ctrl-C must not leave half a log behind.
+        AtomicFile.partial(log.get()).toFile().deleteOnExit();
         try (LogWriter<S, E, M> writer = LogWriter.open(binding, options.nodeIds(), log.get())) {
             return Simulator.simulate(
                     binding, options, Simulator.all(List.of(new LogObserver<>(writer), clients)), progress);

@@ -2,7 +2,6 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.ResultCache;
-import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.Size;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.harness.binding.Binding;
@@ -91,7 +90,6 @@ final class SimulationTasks {
             Path log = Files.createTempFile("quorate-" + binding.spec() + "-", ".ndjson");
             // Even after Ctrl-C, because a log may take a hundred megabytes.
             log.toFile().deleteOnExit();
-            AtomicFile.partial(log).toFile().deleteOnExit();
             Result simulated = simulate(binding, SEED, LOGGED_STEPS, Optional.of(log));
             Validation validation = Validation.of(
                     binding.spec(),
