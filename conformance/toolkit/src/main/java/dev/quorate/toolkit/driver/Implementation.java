@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -262,8 +263,8 @@ final class Implementation {
     private boolean takesChoices(Action action) {
         return takesChoices.computeIfAbsent(action, unknown -> {
             int count = action.parameters().size();
-            // An overload with choices may hide this method. The report must then say that it was never called.
-            overloads(action).stream().limit(1).forEach(method -> actions.putIfAbsent(method, action));
+            // One overload may hide another. The report must then say that the other was never called.
+            overloads(action).forEach(method -> actions.putIfAbsent(method, action));
             return methods(action.simpleName()).anyMatch(method -> method.getParameterCount() > count);
         });
     }
@@ -333,11 +334,13 @@ final class Implementation {
         return Modifier.isPrivate(method.getModifiers());
     }
 
-    /** The methods for an action. Those with exactly its name come first. */
+    /** The methods for an action, without the overridden ones. Those with exactly its name come first. */
     private List<Method> overloads(Action action) {
+        Set<List<?>> signatures = new HashSet<>();
         return methods(action.simpleName())
                 .filter(method ->
                         method.getParameterCount() == action.parameters().size())
+                .filter(method -> signatures.add(List.of(method.getName(), List.of(method.getParameterTypes()))))
                 .sorted(Comparator.comparing(method -> !method.getName().equals(action.simpleName())))
                 .toList();
     }

@@ -113,6 +113,16 @@ class MethodsTest {
         assertHas("clear does not do what the spec does", failure(spec(folder, register), Wrong::new));
     }
 
+    @Test
+    void theReportNamesAnOverloadThatWasNotCalled() {
+        class Twice extends Account {
+            void deposit(long n) {
+                deposit((int) n);
+            }
+        }
+        assertHas("never carried out: Deposit(int)", spec(folder, ACCOUNT).isFollowedBy(Twice::new));
+    }
+
     sealed interface Shown {
         record State(int balance) implements Shown {}
     }
