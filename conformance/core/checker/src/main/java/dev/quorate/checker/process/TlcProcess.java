@@ -16,10 +16,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.rmi.server.RMISocketFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -86,6 +90,7 @@ public final class TlcProcess {
     public static void main(String[] arguments) throws Exception {
         endWithParent();
         endWithAnyThread();
+        RMISocketFactory.setSocketFactory(new LoopbackSockets());
         Watch watch = arguments[0].equals("-")
                 ? null
                 : new Watch((GraphVisitor.Job<?>) Reports.read(temporary(JOB), Class.forName(arguments[0])));
@@ -197,6 +202,19 @@ public final class TlcProcess {
                     && new String(code.readAllBytes(), StandardCharsets.ISO_8859_1).contains("-noGenerateSpecTE");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** TLC's set of fingerprints is a remote object even in a local run. Other machines must not reach its port. */
+    private static final class LoopbackSockets extends RMISocketFactory {
+        @Override
+        public ServerSocket createServerSocket(int port) throws IOException {
+            return new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) throws IOException {
+            return new Socket(InetAddress.getLoopbackAddress(), port);
         }
     }
 
