@@ -17,6 +17,7 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.check.CodeChecks;
 import dev.quorate.harness.trace.CoverageTraces;
+import dev.quorate.harness.trace.Replay;
 import dev.quorate.harness.transition.StepChecker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -134,14 +135,26 @@ final class TraceWriter {
         Trace trace = CodeChecks.traceOf(model, result);
         Path file = inputs.traces().fileOf(model);
         if (Files.exists(file) && mayHideBug(committed(file), trace)) {
-            console.line(
-                    "%s is kept: the code no longer follows and refuses the same steps. Run `quorate conform %s`."
-                            + " If the code is right, delete the trace, and write it again",
-                    file, model.spec());
-            return Status.FAILED;
+            return keep(file, trace);
         }
         write(trace, file);
         return Status.OK;
+    }
+
+    private Status keep(Path file, Trace found) {
+        Trace old = committed(file);
+        // If a planted step changes nothing, TLC may end its loop before that step.
+        if (found.loop().isPresent()
+                && found.header().refusedAt().isEmpty()
+                && Replay.of(old, file.toString()).isAsExpected(old)) {
+            console.line("%s is kept: it has a step that the code refuses, which TLC's loop leaves out", file);
+            return Status.OK;
+        }
+        console.line(
+                "%s is kept: the code no longer follows and refuses the same steps. Run `quorate conform %s`."
+                        + " If the code is right, delete the trace, and write it again",
+                file, found.header().spec());
+        return Status.FAILED;
     }
 
     private static Trace committed(Path file) {

@@ -248,6 +248,19 @@ class WrongVerdictsTest {
 
     @Tag("long")
     @Test
+    void aLoopKeepsTheRefusedStepThatTlcLeavesOut() throws Exception {
+        String name = "traces/raft-complete/no-check-quorum.itf.json";
+        String refused = Files.readString(Repository.ROOT.resolve(name));
+        Files.createSymbolicLink(
+                folder.resolve("specs"), Repository.ROOT.resolve("specs").toAbsolutePath());
+        AtomicFile.write(folder.resolve(name), refused);
+        Run.of("check", "raft-complete/no-check-quorum", "--write-traces", "--home", folder.toString())
+                .assertEnds(0, "which TLC's loop leaves out");
+        assertEquals(refused, Files.readString(folder.resolve(name)));
+    }
+
+    @Tag("long")
+    @Test
     void aModelThatMissesItsViolationGetsNoTrace() {
         SpecSandbox home = new SpecSandbox(folder);
         home.module("specs/raft/S", "VARIABLE x\nInit == x = 0\nNext == x' = x\nZero == x = 0");
