@@ -40,6 +40,9 @@ final class Contest {
      */
     private boolean isTrusted = true;
 
+    /** Whether steps may follow the threads. Not if an impossible argument may have damaged a hidden variable. */
+    private boolean mayGoOn = true;
+
     /**
      * A call that a thread has made.
      *
@@ -93,7 +96,7 @@ final class Contest {
     private boolean copes(Run run, List<Event> order) {
         boolean isPossible = true;
         for (Event event : order) {
-            isPossible &= moves.isPossible(run.position(), event);
+            isPossible &= run.isPossible(event);
             try {
                 Run.Outcome outcome = run.step(event);
                 if (outcome == Run.Outcome.REFUSED || outcome == Run.Outcome.UNKNOWN) {
@@ -106,6 +109,7 @@ final class Contest {
                 return false;
             }
         }
+        mayGoOn &= isPossible || setting.code().notCompared().isEmpty();
         return true;
     }
 
@@ -141,19 +145,24 @@ final class Contest {
             }
             run.arrive(ends(run, run.position(), one, other), () -> UNEXPLAINED);
             repeatAfterwards(run);
-            for (int i = 0;
-                    i < AFTERWARDS
-                            && afterwards.isEmpty()
-                            && !moves.enabled(run.position()).isEmpty();
-                    i++) {
-                List<Event> enabled = List.copyOf(moves.enabled(run.position()));
-                run.step(enabled.get(random.nextInt(enabled.size())));
+            for (int i = 0; i < AFTERWARDS && afterwards.isEmpty() && mayGoOn; i++) {
+                List<Event> enabled = surelyPossible(run.position());
+                if (!enabled.isEmpty()) {
+                    run.step(enabled.get(random.nextInt(enabled.size())));
+                }
             }
             run.close();
             return Optional.empty();
         } catch (Divergence e) {
             return Optional.of(e);
         }
+    }
+
+    /** The enabled events whose arguments are possible whichever order the calls have had. */
+    private List<Event> surelyPossible(Set<State> position) {
+        return moves.enabled(position).stream()
+                .filter(event -> position.stream().allMatch(state -> moves.isPossible(Set.of(state), event)))
+                .toList();
     }
 
     private Set<State> ends(Run run, Set<State> start, List<Made> one, List<Made> other) {

@@ -1,7 +1,6 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,11 +27,14 @@ final class EveryStep {
 
     private static final int ATTEMPTS = 3;
 
-    /** The number of random walks for code that hides variables, their length, and the time for all of them. */
-    private static final int WALKS = 500;
+    /** The calls of the random walks for code that hides variables: for each place, and at most. */
+    private static final int CALLS_PER_PLACE = 2_000;
 
-    private static final int WALK_LENGTH = 8;
-    private static final Duration WALK_TIME = Duration.ofSeconds(2);
+    private static final int MOST_CALLS = 30_000;
+    private static final int WALK_LENGTH = 12;
+
+    /** In these walks, the spec disables every third event. */
+    private static final int DISABLED = 3;
 
     private final Run.Setting setting;
     private final Moves moves;
@@ -86,24 +88,25 @@ final class EveryStep {
         }
     }
 
-    /** Repeats steps in other orders. Only later steps show what a step has done to a hidden variable. */
+    /**
+     * Repeats calls in other orders. Only later steps show what a call has done to a hidden variable, even if its action
+     * was disabled.
+     */
     private void wander() {
         Random random = new Random(0);
-        long end = System.nanoTime() + WALK_TIME.toNanos();
-        for (int i = 0; i < WALKS; i++) {
-            if (System.nanoTime() >= end) {
-                coverage.ranOutOfTime("random walks for the variables that are not compared, " + i + " of " + WALKS);
-                return;
-            }
+        long calls =
+                Math.min(MOST_CALLS, (long) CALLS_PER_PLACE * coverage.places().size());
+        while (calls > 0) {
             Place place = coverage.places().get(random.nextInt(coverage.places().size()));
             try (Run run = new Run(setting, place.initial())) {
                 run.walkTo(place);
                 for (int j = 0; j < WALK_LENGTH && moves.isInside(run.position()); j++) {
-                    List<Event> enabled = List.copyOf(moves.enabled(run.position()));
-                    if (!enabled.isEmpty()) {
-                        run.step(enabled.get(random.nextInt(enabled.size())));
+                    List<Event> events = random.nextInt(DISABLED) == 0 ? run.disabled() : run.enabled();
+                    if (!events.isEmpty()) {
+                        run.step(events.get(random.nextInt(events.size())));
                     }
                 }
+                calls -= Math.max(WALK_LENGTH, run.events().size());
             }
         }
     }
@@ -129,7 +132,7 @@ final class EveryStep {
                 continue;
             }
             untried.add(place);
-            for (Event event : moves.enabled(place.position)) {
+            for (Event event : moves.enabled(place.position, place.trusted)) {
                 left.get(place).add(event);
                 Set<State> after = moves.after(place.position, event);
                 if (coverage.at(after, after) == null && isCertain(event, after)) {
@@ -188,7 +191,7 @@ final class EveryStep {
                 suspects.add(found.events().get(found.events().size() - 1).event());
             }
             if (untried.contains(place)) {
-                suspects.addAll(moves.disabled(place.position));
+                suspects.addAll(moves.disabled(place.position, place.trusted));
             }
             for (Event event : suspects) {
                 List<Event> events = new ArrayList<>(path);
@@ -213,7 +216,7 @@ final class EveryStep {
         if (!isFirst && (left.get(place).isEmpty() || repeated > REPEATED)) {
             return;
         }
-        for (Event event : moves.disabled(place.position)) {
+        for (Event event : moves.disabled(place.position, place.trusted)) {
             Run.Outcome outcome = run.step(event);
             if (isFirst) {
                 coverage.count(event, outcome);

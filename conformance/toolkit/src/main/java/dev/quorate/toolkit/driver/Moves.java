@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,9 @@ final class Moves {
 
     /** The events that TLC gets to in some state, whether it then finds them enabled or not. */
     private final Set<Event> reached = new HashSet<>();
+
+    /** Events from other arms of an IF that were left out in some state, because the code might act on them. */
+    private final Set<Event> skipped = new HashSet<>();
 
     private final List<State> initial;
     private final Results results;
@@ -112,11 +116,21 @@ final class Moves {
         return enabled;
     }
 
-    /** The events that are possible in these states, but not enabled in any of them. */
-    Set<Event> disabled(Set<State> position) {
+    /**
+     * Those of them that are possible in the {@linkplain Run#trusted trusted} states. Otherwise, a message that the code
+     * has received without showing it would be delivered again, because the code might have refused it.
+     */
+    List<Event> enabled(Set<State> position, Set<State> trusted) {
+        return enabled(position).stream()
+                .filter(event -> isPossible(trusted, event))
+                .toList();
+    }
+
+    /** The events that are possible in the trusted states, but not enabled in any state of the position. */
+    Set<Event> disabled(Set<State> position, Set<State> trusted) {
         Set<Event> enabled = enabled(position);
         Set<Event> refused = new LinkedHashSet<>();
-        position.forEach(state -> refused.addAll(disabled.get(state)));
+        trusted.forEach(state -> refused.addAll(disabled.get(state)));
         refused.removeAll(enabled);
         return refused;
     }
@@ -220,13 +234,13 @@ final class Moves {
         return known.computeIfAbsent(state, unknown -> {
             Map<Event, Set<State>> steps = new LinkedHashMap<>();
             Set<List<Call>> possible = new LinkedHashSet<>();
-            Map<Call, Set<Call>> carriedOut = new HashMap<>();
+            Map<Call, Set<Action>> carriedOut = new HashMap<>();
             for (Step step : graph.steps(state)) {
                 possible.add(step.calls());
                 for (Match match : add(state, step, steps)) {
                     carriedOut
                             .computeIfAbsent(match.call(), call -> new HashSet<>())
-                            .add(match.taken());
+                            .add(match.taken().action());
                 }
             }
             possible.addAll(graph.disabled(state));
@@ -236,12 +250,12 @@ final class Moves {
             reached.addAll(steps.keySet());
             reached.addAll(others);
             possible.addAll(graph.unreached(state));
-            matches(possible, call -> graph.choicesInOtherArms(state, call))
-                    .filter(match -> !others.contains(match.event()))
-                    // An overload may ignore a choice that only another arm of an IF makes.
-                    .filter(match -> carriedOut.getOrDefault(match.call(), Set.of()).stream()
-                            .noneMatch(taken -> agree(taken, match.taken())))
-                    .forEach(match -> others.add(match.event()));
+            matches(possible, call -> graph.choicesInOtherArms(state, call)).forEach(match -> {
+                // If the action is enabled with other choices, the code may ignore those of another arm of an IF.
+                boolean mayAct = carriedOut.getOrDefault(match.call(), Set.of()).stream()
+                        .anyMatch(enabled -> !enabled.equals(match.taken().action()));
+                (mayAct ? skipped : others).add(match.event());
+            });
             others.removeAll(steps.keySet());
             // There is one for each state, and many are empty.
             disabled.put(state, others.isEmpty() ? Set.of() : others);
@@ -251,18 +265,6 @@ final class Moves {
 
     private Stream<Match> matches(Set<List<Call>> possible, Function<Call, List<Call>> choices) {
         return possible.stream().flatMap(calls -> code.events(calls, choices, false).stream());
-    }
-
-    /** Whether two ways through an action give the same values to the names that both have. */
-    private static boolean agree(Call one, Call other) {
-        List<String> names = one.action().parameters();
-        return names.stream()
-                .filter(other.action().parameters()::contains)
-                .allMatch(name -> argument(one, name).equals(argument(other, name)));
-    }
-
-    private static Value argument(Call call, String name) {
-        return call.arguments().get(call.action().parameters().indexOf(name));
     }
 
     /** Adds the events for a step, and returns them. */
@@ -355,21 +357,36 @@ final class Moves {
                 .toList();
     }
 
-    /** The methods for which a state lacks arguments that another one has. There, nothing tests their guards. */
+    /**
+     * The methods for which some state does not offer every combination of the arguments that were seen. Nothing tests
+     * that they refuse the others.
+     */
     Set<Method> notTriedEverywhere() {
-        Set<Event> all = new HashSet<>();
-        known.forEach((state, steps) -> {
-            all.addAll(steps.keySet());
-            all.addAll(disabled.get(state));
-        });
-        Set<Method> methods = new HashSet<>();
-        for (Event event : all) {
-            if (!methods.contains(event.method())
-                    && !known.keySet().stream().allMatch(state -> isPossible(Set.of(state), event))) {
-                methods.add(event.method());
-            }
+        Map<Method, Set<Event>> seen = Stream.concat(
+                        skipped.stream(), known.keySet().stream().flatMap(this::possible))
+                .collect(Collectors.groupingBy(Event::method, Collectors.toSet()));
+        Map<Method, Double> wanted = new HashMap<>();
+        seen.forEach((method, events) -> wanted.put(method, combinations(method, events)));
+        for (State state : known.keySet()) {
+            Map<Method, Long> offered =
+                    possible(state).collect(Collectors.groupingBy(Event::method, Collectors.counting()));
+            wanted.entrySet().removeIf(method -> offered.getOrDefault(method.getKey(), 0L) < method.getValue());
         }
-        return methods;
+        seen.keySet().removeAll(wanted.keySet());
+        return seen.keySet();
+    }
+
+    private Stream<Event> possible(State state) {
+        return Stream.concat(known.get(state).keySet().stream(), disabled.get(state).stream());
+    }
+
+    private static double combinations(Method method, Set<Event> events) {
+        return IntStream.range(0, method.getParameterCount())
+                .mapToDouble(i -> events.stream()
+                        .map(event -> event.call().arguments().get(i))
+                        .distinct()
+                        .count())
+                .reduce(1, (one, other) -> one * other);
     }
 
     /** The states among these that fit what the code shows. */

@@ -94,7 +94,7 @@ final class Races {
             for (Move other : enabled.subList(i, enabled.size())) {
                 add(place, kind(one, other), one, other);
             }
-            for (Event event : moves.disabled(place.trusted)) {
+            for (Event event : moves.disabled(place.trusted, place.trusted)) {
                 if (one.enabledAfter.contains(event)) {
                     add(
                             place,

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Carries out long random sequences of actions, also beyond the bounds of the model. */
@@ -23,7 +22,6 @@ final class RandomSteps {
     private static final int DISABLED = 5;
 
     private final Run.Setting setting;
-    private final Moves moves;
     private final Coverage coverage;
 
     /** Not a {@link Random}, which begins with nearly the same numbers for neighbouring seeds. */
@@ -34,7 +32,6 @@ final class RandomSteps {
     RandomSteps(Run.Setting setting, Coverage coverage, long seed) {
         this.setting = setting;
         this.coverage = coverage;
-        moves = setting.moves();
         this.seed = seed - 1;
     }
 
@@ -63,8 +60,8 @@ final class RandomSteps {
     private void walk(Run run) {
         Place place = coverage.begin(run);
         for (int i = 0; i < LENGTH; i++) {
-            Set<Event> enabled = moves.enabled(run.position());
-            List<Event> disabled = List.copyOf(moves.disabled(run.position()));
+            List<Event> enabled = run.enabled();
+            List<Event> disabled = run.disabled();
             if (!disabled.isEmpty() && random.nextInt(DISABLED) == 0) {
                 Event event = any(disabled);
                 coverage.count(event, run.step(event));
@@ -79,7 +76,7 @@ final class RandomSteps {
     }
 
     /** Chooses an action first, then its arguments. Otherwise, actions with few arguments would be rare. */
-    private Event choose(Set<Event> enabled) {
+    private Event choose(List<Event> enabled) {
         Map<String, List<Event>> actions = new LinkedHashMap<>();
         enabled.forEach(event -> actions.computeIfAbsent(event.method().getName(), name -> new ArrayList<>())
                 .add(event));

@@ -98,8 +98,7 @@ final class Refusals {
         try (Run run = new Run(setting, found.initial())) {
             boolean hasRefused = false;
             for (Event event : Shrinker.events(found)) {
-                hasRefused |= setting.moves().isPossible(run.position(), event)
-                        && run.step(event, Refusal.ALLOWED) == Run.Outcome.REFUSED;
+                hasRefused |= run.isPossible(event) && run.step(event, Refusal.ALLOWED) == Run.Outcome.REFUSED;
             }
             return hasRefused || !run.doubts().isEmpty();
         } catch (Divergence wrong) {
@@ -119,7 +118,7 @@ final class Refusals {
         try (Run run = new Run(setting, initial)) {
             // These include the calls that only the step makes possible.
             replay.on(run, events, each -> Refusal.ALLOWED);
-            next = List.copyOf(setting.moves().enabled(run.position()));
+            next = run.enabled();
         } catch (Divergence notDeterministic) {
             return false;
         }

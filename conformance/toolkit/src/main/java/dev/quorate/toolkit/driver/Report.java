@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  * @param initialStates the number of initial states of the spec
  * @param actions what the code did where the spec enables an action, for the name of each action
  * @param notPassed the actions whose method does not take a choice, each with the method that would
- * @param notTriedEverywhere the actions whose arguments depend on the state, as in {@code \E m \in msgs}. They were
- *     not tried with arguments that only other states offer
+ * @param notTriedEverywhere the actions for which some state does not offer every combination of arguments, as in
+ *     {@code \E m \in msgs}. They were not tried with the missing ones
  * @param byParts the actions that have no method, and that the methods of their parts carried out
  */
 public record Report(

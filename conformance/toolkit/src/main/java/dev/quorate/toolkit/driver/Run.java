@@ -118,6 +118,21 @@ final class Run implements AutoCloseable {
         return trusted;
     }
 
+    /** The enabled events that the code may be given now. */
+    List<Event> enabled() {
+        return moves.enabled(position, trusted);
+    }
+
+    /** The disabled events that it may be given. */
+    List<Event> disabled() {
+        return List.copyOf(moves.disabled(position, trusted));
+    }
+
+    /** Whether the code may be given an event now, enabled or not. */
+    boolean isPossible(Event event) {
+        return moves.isPossible(trusted, event);
+    }
+
     /** The beginnings of this run that follow the spec only if the code has refused a step without showing it. */
     List<List<Done>> doubts() {
         return doubts.stream().map(length -> events.subList(0, length)).toList();
@@ -142,6 +157,8 @@ final class Run implements AutoCloseable {
         boolean mayRefuse = refusal != Refusal.FORBIDDEN;
         Set<State> before = position;
         boolean isEnabled = moves.enabled(before).contains(event);
+        // An event that is enabled only if an earlier one was refused unseen does not count as refused.
+        boolean isExpected = !moves.outcomes(trusted, event).isEmpty();
         Reply reply = invoke(event, isEnabled);
         Set<State> done = refusal == Refusal.ASSUMED ? Set.of() : moves.done(before, event, reply);
         Set<State> unchanged = moves.unchanged(before, event, reply, mayRefuse, mayRefuse);
@@ -167,7 +184,7 @@ final class Run implements AutoCloseable {
             trusted = position;
         }
         if (Collections.disjoint(done, position)) {
-            return isEnabled ? Outcome.REFUSED : Outcome.DISABLED;
+            return isExpected ? Outcome.REFUSED : Outcome.DISABLED;
         }
         return mayRefuse && !Collections.disjoint(unchanged, position) ? Outcome.UNKNOWN : Outcome.DONE;
     }
@@ -217,7 +234,7 @@ final class Run implements AutoCloseable {
                 invoke(place.by(), true);
                 position = place.position;
                 trusted = position;
-            } else if (moves.isPossible(position, place.by())) {
+            } else if (isPossible(place.by())) {
                 step(place.by());
             }
         }

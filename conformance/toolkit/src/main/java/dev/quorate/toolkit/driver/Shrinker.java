@@ -50,7 +50,7 @@ final class Shrinker {
      */
     void on(Run run, List<Event> events, IntFunction<Run.Refusal> refusal) {
         for (int i = 0; i < events.size(); i++) {
-            if (setting.moves().isPossible(run.position(), events.get(i))) {
+            if (run.isPossible(events.get(i))) {
                 run.step(events.get(i), refusal.apply(i));
             }
         }

@@ -55,7 +55,8 @@ import java.util.stream.Stream;
  * <p>The check carries out every step of the model. Where the spec does not enable an action, its method must change
  * nothing; it may throw an exception. That also holds if a guard in {@code Next}, an {@code IF} or a {@code CASE}
  * disables it. An action is only tried with arguments that are possible in that state. In {@code \E m \in msgs :
- * Receive(m)}, these are the messages in {@code msgs}. The report names such actions.
+ * Receive(m)}, these are the messages in {@code msgs}. The same holds if an {@code IF} in the action selects one of
+ * several choices. The report names the actions that were not tried with every combination of their arguments.
  *
  * <p>A condition around an action may reject an argument in every state. In {@code Trusted(m) /\ Receive(m)}, that is a
  * check which the code must make. In {@code leader # Nil /\ Beat(leader)}, it only keeps out Nil. The toolkit cannot
@@ -205,8 +206,8 @@ public final class Spec {
      * <p>If {@code state()} does not show the effect of a void method, a refusal may excuse a later mistake. The check
      * tries to rule that out with further calls, but a method that returns a {@code boolean} leaves no doubt.
      *
-     * <p>The report counts the refusals. The check fails if the code never carries out an action that the model
-     * enables.
+     * <p>The report counts the refusals. The check fails if the code is never seen to carry out an action that the
+     * model enables.
      *
      * @param neverCarriedOut the names of the actions that the code may leave out altogether. They need no method
      */
@@ -377,10 +378,12 @@ public final class Spec {
     private void refuseIdle(Run.Setting setting, Set<String> never, Report report) {
         if (!never.isEmpty()) {
             String reached = report.toString().substring(report.title().length() + 2);
-            Failure failure = Failure.of("%s has never carried out %s, which %s allows"
+            Failure failure = Failure.of("%s was never seen to carry out %s, which %s allows"
                             .formatted(setting.code().name(), String.join(", ", never), file.getFileName()))
-                    .because(List.of("such an action is not tested. If that is intended, write asRefinement(\"%s\")"
-                            .formatted(String.join("\", \"", never))));
+                    .because(List.of(
+                            "such an action is not tested. If that is intended, write asRefinement(\"%s\")"
+                                    .formatted(String.join("\", \"", never)),
+                            "if state() does not show its effect, let its method return a boolean"));
             throw new ConformanceError("\n" + failure + "\n\nIt has reached " + reached, null);
         }
     }

@@ -208,6 +208,65 @@ class GuardsTest {
         assertHas("event Put(1, 1) after Lock(1)", failure(spec, OneIsEnough::new));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Act(u) == IF u = 1 THEN \\E c \\in 0..2 : n' = c ELSE \\E c \\in 0..1 : n' = c",
+                "Act(u) == n' = 0 \\/ IF u = 1 THEN \\E c \\in 1..2 : n' = c ELSE FALSE",
+                "Act(u) == \\E c \\in 0..(3 - u) : n' = c"
+            })
+    void theReportNamesAnActionThatWasNotTriedWithEveryCombinationOfArguments(String action) {
+        class Unchecked {
+            record State(int n) {}
+
+            int n;
+
+            void act(int user) {
+                n = 0;
+            }
+
+            void act(int user, int c) {
+                n = c;
+            }
+
+            State state() {
+                return new State(n);
+            }
+        }
+        Spec spec = spec(folder, "VARIABLE n\nInit == n = 0\n" + action + "\nNext == Act(1) \\/ Act(2)\n");
+        assertEquals(Set.of("Act(int, int)"), spec.isFollowedBy(Unchecked::new).notTriedEverywhere());
+    }
+
+    @Test
+    void twoChoicesMayHaveTheSameName() {
+        class Pair {
+            record State(int x, int y) {}
+
+            int x;
+            int y;
+
+            void act(int second) {
+                y = x == 0 ? y : second;
+            }
+
+            void act(int first, int second) {
+                x = x == 0 ? first : x;
+                y = second;
+            }
+
+            State state() {
+                return new State(x, y);
+            }
+        }
+        spec(folder, """
+                VARIABLES x, y
+                Init == x = 0 /\\ y = 0
+                Act == /\\ IF x = 0 THEN \\E v \\in 5..6 : x' = v ELSE x' = x
+                       /\\ \\E v \\in 1..2 : y' = v
+                Next == Act
+                """).isFollowedBy(Pair::new);
+    }
+
     @Test
     void anyExceptionRefusesAnArgumentThatEveryStateRejects() {
         class Strict extends Till {

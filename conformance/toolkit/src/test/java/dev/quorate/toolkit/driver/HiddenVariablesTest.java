@@ -1,5 +1,7 @@
 package dev.quorate.toolkit.driver;
 
+import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
+import static dev.quorate.toolkit.driver.SmallSpecs.failure;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,11 +14,12 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random automata whose mode is hidden. A refinement is tested with the same steps as code that may not refuse. */
+/** Code that hides variables. A refinement is tested with the same steps as code that may not refuse. */
 @Tag("long")
 @SuppressWarnings("unused") // The check looks for these methods by name.
 class HiddenVariablesTest {
@@ -30,8 +33,9 @@ class HiddenVariablesTest {
     private final int[][] table = new int[INPUTS][MODES];
 
     private final Set<List<Integer>> steps = new HashSet<>();
+    private boolean throwsIfDisabled;
 
-    /** It shows only how often it has taken the last input. */
+    /** A random automaton. It shows only how often it has taken the last input. */
     final class Automaton {
         record State(int count) {}
 
@@ -44,11 +48,55 @@ class HiddenVariablesTest {
                 steps.add(List.of(mode, count, input));
                 mode = next;
                 count += input / INPUTS;
+            } else if (throwsIfDisabled) {
+                throw new IllegalStateException();
             }
         }
 
         State state() {
             return new State(count);
+        }
+    }
+
+    /** It relies on the network to deliver each message once, and shows them only on demand. */
+    static class Inbox {
+        record State(int shown) {}
+
+        private int count;
+        private int shown;
+
+        synchronized void deliver(int message) {
+            count++;
+        }
+
+        synchronized void publish() {
+            shown = count;
+        }
+
+        synchronized State state() {
+            return new State(shown);
+        }
+    }
+
+    @Test
+    void codeIsNotBlamedForAMessageThatItHasAlreadyReceived() {
+        class Doubling extends Inbox {
+            @Override
+            synchronized void deliver(int message) {
+                IntStream.range(0, message).forEach(super::deliver);
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES msgs, count, shown
+                Init == msgs = {1, 2} /\\ count = 0 /\\ shown = 0
+                Deliver(m) == msgs' = msgs \\ {m} /\\ count' = count + 1 /\\ shown' = shown
+                Publish == shown' = count /\\ UNCHANGED <<msgs, count>>
+                Next == Publish \\/ \\E m \\in msgs : Deliver(m)
+                """);
+        Spec refinement = spec.asRefinement();
+        for (Spec way : List.of(refinement.underThreads(), refinement.underRandomSteps(1), spec.underThreads())) {
+            way.isFollowedBy(Inbox::new);
+            assertHas("publish does not do what the spec does", failure(way, Doubling::new));
         }
     }
 
@@ -58,14 +106,60 @@ class HiddenVariablesTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aRefinementTakesEveryStep(int seed) {
+    void aRefinementTakesEveryStepAndRefusesNone(int seed) {
+        Spec spec = randomSpec(new SplittableRandom(seed));
+        throwsIfDisabled = seed % 2 == 0;
+        spec.isFollowedBy(Automaton::new);
+        Set<List<Integer>> all = Set.copyOf(steps);
+        steps.clear();
+        Report report = spec.asRefinement().isFollowedBy(Automaton::new);
+        assertEquals(all, steps);
+        assertEquals(0, report.actions().get("Take").refused());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aMissingGuardIsFoundExactlyIfItCanShow(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
+        Spec spec = randomSpec(random);
+        int[][] right = Arrays.stream(table).map(int[]::clone).toArray(int[][]::new);
+        while (Arrays.deepEquals(right, table)) {
+            int[] row = table[random.nextInt(INPUTS - 1)];
+            int mode = random.nextInt(MODES);
+            row[mode] = row[mode] == 0 ? 1 + random.nextInt(MODES) : row[mode];
+        }
+        if (shows(right, 1, 1, 0, new HashSet<>())) {
+            failure(spec, Automaton::new);
+        } else {
+            spec.isFollowedBy(Automaton::new);
+        }
+    }
+
+    /** Whether some inputs lead the spec and the code from these modes to different counts. */
+    private boolean shows(int[][] right, int ofSpec, int ofCode, int count, Set<List<Integer>> seen) {
+        if (count == 2 || !seen.add(List.of(ofSpec, ofCode, count))) {
+            return false;
+        }
+        for (int input = 1; input <= INPUTS; input++) {
+            int spec = right[input - 1][ofSpec - 1];
+            int code = table[input - 1][ofCode - 1];
+            int counted = input == INPUTS && spec > 0 ? count + 1 : count;
+            if ((input == INPUTS && (spec > 0) != (code > 0))
+                    || shows(right, spec > 0 ? spec : ofSpec, code > 0 ? code : ofCode, counted, seen)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Fills the table, and writes a spec with the same one. */
+    private Spec randomSpec(SplittableRandom random) {
         for (int[] row : table) {
             Arrays.setAll(row, mode -> random.nextBoolean() ? 0 : 1 + random.nextInt(MODES));
         }
         table[0][0] = 2;
         String rows = Arrays.stream(table).map(Arrays::toString).collect(Collectors.joining(", ", "[", "]"));
-        Spec spec = spec(folder, """
+        return spec(folder, """
                 VARIABLES mode, count
                 Inputs == %d
                 Table == %s
@@ -73,10 +167,5 @@ class HiddenVariablesTest {
                 Take(i) == mode' = Table[i][mode] /\\ mode' > 0 /\\ count' = count + (i \\div Inputs) /\\ count' <= 2
                 Next == \\E i \\in 1..Inputs : Take(i)
                 """.formatted(INPUTS, rows.replace("[", "<<").replace("]", ">>")));
-        spec.isFollowedBy(Automaton::new);
-        Set<List<Integer>> all = Set.copyOf(steps);
-        steps.clear();
-        spec.asRefinement().isFollowedBy(Automaton::new);
-        assertEquals(all, steps);
     }
 }

@@ -122,8 +122,9 @@ class ModesTest {
             void save(int e) {}
         }
         Spec spec = spec(folder, EDITORS);
-        assertHas("has never carried out Save", failure(spec.asRefinement(), NeverSaving::new));
-        assertHas("has never carried out Save", failure(spec.asRefinement().underRandomSteps(1), NeverSaving::new));
+        assertHas("was never seen to carry out Save", failure(spec.asRefinement(), NeverSaving::new));
+        assertHas(
+                "was never seen to carry out Save", failure(spec.asRefinement().underRandomSteps(1), NeverSaving::new));
         assertHas("never carried out: Save", spec.asRefinement("Save").isFollowedBy(NeverSaving::new));
     }
 
