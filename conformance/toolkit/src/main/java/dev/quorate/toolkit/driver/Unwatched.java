@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,8 +40,8 @@ final class Unwatched {
         Deque<Object> left = new ArrayDeque<>(List.of(root));
         while (!left.isEmpty()) {
             Object object = left.poll();
-            if (isOfJdk(object.getClass()) && TYPES.stream().anyMatch(type -> type.isInstance(object))) {
-                found.add(object.getClass().getSimpleName());
+            if (TYPES.stream().anyMatch(type -> type.isInstance(object))) {
+                found.add(nameInJdk(object.getClass()));
             }
             try {
                 parts(object).stream()
@@ -53,11 +54,17 @@ final class Unwatched {
         return found;
     }
 
+    private static String nameInJdk(Class<?> type) {
+        return isOfJdk(type) ? type.getSimpleName() : nameInJdk(type.getSuperclass());
+    }
+
     private static Collection<?> parts(Object object) {
         if (object instanceof Object[] array) {
             return Arrays.asList(array);
         } else if (object instanceof AtomicReference<?> reference) {
             return Collections.singleton(reference.get());
+        } else if (object instanceof Optional<?> optional) {
+            return optional.stream().toList();
         } else if (isOfJdk(object.getClass())) {
             return object instanceof Map<?, ?> map
                     ? map.values()

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.Quorate;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -198,7 +200,10 @@ class ThreadsTest {
         Log log =
                 new Log(Map.of("a", List.of(new StringBuilder())), new Object[] {null, "text", ByteBuffer.allocate(1)});
         assertEquals(Set.of("HeapByteBuffer", "StringBuilder"), Unwatched.in(log));
+        assertEquals(Set.of("ByteArrayOutputStream"), Unwatched.in(Optional.of(new Bytes())));
     }
+
+    static final class Bytes extends ByteArrayOutputStream {}
 
     /** Takes two locks in both orders. */
     static final class Deadlocking extends Queue {
