@@ -26,7 +26,7 @@ public final class HistoryReader {
      */
     public static History read(Path file, Optional<Format> format) {
         if (!Files.isRegularFile(file)) {
-            throw new InvalidHistoryException(file + ": there is no such file");
+            throw new InvalidHistoryException(file + ": there is no such file; a history must be a regular file");
         }
         try (BufferedReader reader = Files.newBufferedReader(file)) {
             return read(reader, file.toString(), format);

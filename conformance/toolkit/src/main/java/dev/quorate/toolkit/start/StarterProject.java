@@ -80,7 +80,7 @@ public final class StarterProject {
 
     /** The path as one word for a POSIX shell. */
     private static String quoted(Path path) {
-        String text = path.toString();
+        String text = (path.toString().startsWith("-") ? "./" : "") + path;
         return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
