@@ -179,9 +179,10 @@ final class EveryStep {
      */
     Divergence nearest(Divergence found, Shrinker replay) {
         if (found.kind() == Divergence.Kind.HANGS) {
-            // The code would only hang again.
+            // The code would only hang again. The shortest path would hide a senseless argument that may be the cause.
             Place place = coverage.at(found.position(), found.position());
-            return place == null || found.events().isEmpty() ? found : found.after(place.events());
+            boolean isSuspect = Shrinker.events(found).stream().anyMatch(moves::isAlwaysKeptOut);
+            return place == null || found.events().isEmpty() || isSuspect ? found : found.after(place.events());
         }
         // Earlier places come first, and their steps that were already carried out are right.
         for (Place place : coverage.places()) {

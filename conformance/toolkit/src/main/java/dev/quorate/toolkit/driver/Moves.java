@@ -43,6 +43,8 @@ final class Moves {
     /** Events from other arms of an IF that were left out in some state, because the code might act on them. */
     private final Set<Event> skipped = new HashSet<>();
 
+    private boolean admitsKeptOut;
+
     private final List<State> initial;
     private final Results results;
     private final List<String> excused;
@@ -131,7 +133,7 @@ final class Moves {
         Set<Event> enabled = enabled(position);
         Set<Event> refused = new LinkedHashSet<>();
         trusted.forEach(state -> refused.addAll(disabled.get(state)));
-        refused.removeAll(enabled);
+        refused.removeIf(event -> enabled.contains(event) || (!admitsKeptOut && isAlwaysKeptOut(event)));
         return refused;
     }
 
@@ -149,6 +151,12 @@ final class Moves {
      */
     boolean isAlwaysKeptOut(Event event) {
         return !reached.contains(event);
+    }
+
+    /** From now on, such events count as {@linkplain #disabled disabled}. Returns whether there are any. */
+    boolean admitKeptOut() {
+        admitsKeptOut = true;
+        return !disabled.values().stream().allMatch(reached::containsAll);
     }
 
     /** The states to which the spec's steps for an event lead. */

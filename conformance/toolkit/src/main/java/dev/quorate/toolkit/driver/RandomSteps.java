@@ -63,7 +63,7 @@ final class RandomSteps {
             List<Event> enabled = run.enabled();
             List<Event> disabled = run.disabled();
             if (!disabled.isEmpty() && random.nextInt(DISABLED) == 0) {
-                Event event = any(disabled);
+                Event event = choose(disabled);
                 coverage.count(event, run.step(event));
             } else if (enabled.isEmpty()) {
                 return;
@@ -76,9 +76,9 @@ final class RandomSteps {
     }
 
     /** Chooses an action first, then its arguments. Otherwise, actions with few arguments would be rare. */
-    private Event choose(List<Event> enabled) {
+    private Event choose(List<Event> events) {
         Map<String, List<Event>> actions = new LinkedHashMap<>();
-        enabled.forEach(event -> actions.computeIfAbsent(event.method().getName(), name -> new ArrayList<>())
+        events.forEach(event -> actions.computeIfAbsent(event.method().getName(), name -> new ArrayList<>())
                 .add(event));
         return any(any(List.copyOf(actions.values())));
     }

@@ -60,9 +60,10 @@ import java.util.stream.Stream;
  *
  * <p>A condition around an action may reject an argument in every state. In {@code Trusted(m) /\ Receive(m)}, that is a
  * check which the code must make. In {@code leader # Nil /\ Beat(leader)}, it only keeps out Nil. The toolkit cannot
- * tell these apart, so it tries both, and accepts any exception. If the method acts on such an argument, the test ends
- * undecided, with a {@link BadInputException}. Then add the check to the code, or to the method of your test. A
- * conjunct in front of constant arguments, as in {@code \E i, j \in Node : i # j /\ Send(i, j)}, is an ordinary guard.
+ * tell these apart. So it first leaves such arguments out, and then repeats the check with them, accepting any exception.
+ * If the method acts on one, the test ends undecided, with a {@link BadInputException}. Then add the check to the code,
+ * or to the method of your test. A conjunct in front of constant arguments, as in {@code \E i, j \in Node : i # j /\
+ * Send(i, j)}, is an ordinary guard.
  *
  * <p><b>Choices.</b> An action may choose a value itself, as in {@code Receive(n) == \E m \in msgs : …}, in PlusCal's
  * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
@@ -186,7 +187,7 @@ public final class Spec {
      * they disable each other, do not commute, or change the same variable. This is a test, not a check: it tries up to
      * 1,000 pairs and about 10,000 interleavings, and prints what it has covered.
      *
-     * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck} to the test dependencies.
+     * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck:3.7} as a test dependency.
      * After Java 17, start the JVM with {@code -Djdk.reflect.useNativeAccessorOnly=true}.
      */
     public Spec underThreads() {
@@ -302,9 +303,8 @@ public final class Spec {
             Run.Setting setting =
                     new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
             Coverage coverage = new Coverage(setting);
-            Report report = isRandom ? random(setting, coverage, began) : everyStep(setting, coverage, began);
+            Report report = compare(setting, coverage, began);
             if (isRefinement) {
-                audit(setting, coverage);
                 refuseIdle(setting, coverage.neverDone(leftOut), report);
             }
             if (report.steps() + report.refused() == 0) {
@@ -314,6 +314,10 @@ public final class Spec {
             }
             String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
             // These come last, because a failure tells more.
+            if (moves.admitKeptOut()) {
+                coverage = new Coverage(setting);
+                report = compare(setting, coverage, began);
+            }
             moves.results().refuseUnexplained();
             if (!isRefinement) {
                 refuseOwnChoices(moves);
@@ -321,6 +325,14 @@ public final class Spec {
             System.out.println(report + coverage.unfinished() + threads);
             return report;
         }
+    }
+
+    private Report compare(Run.Setting setting, Coverage coverage, long began) {
+        Report report = isRandom ? random(setting, coverage, began) : everyStep(setting, coverage, began);
+        if (isRefinement) {
+            audit(setting, coverage);
+        }
+        return report;
     }
 
     private Report everyStep(Run.Setting setting, Coverage coverage, long began) {
@@ -395,7 +407,7 @@ public final class Spec {
             throw error(setting, e, (found, replay) -> replay.shortened(found), "");
         } catch (NoClassDefFoundError e) {
             throw new BadInputException(
-                    "underThreads() needs Lincheck: add org.jetbrains.lincheck:lincheck to the test dependencies", e);
+                    "underThreads() needs Lincheck: add org.jetbrains.lincheck:lincheck:3.7 as a test dependency", e);
         }
     }
 
@@ -419,7 +431,6 @@ public final class Spec {
                     .over(
                             () -> {
                                 Divergence shortest = shorten.apply(found, new Shrinker(setting));
-                                refuseKeptOut(setting, shortest);
                                 error.set(error(setting, shortest, new Refusals(setting).behind(shortest), repeat));
                             },
                             Divergence::hanging);
@@ -430,6 +441,7 @@ public final class Spec {
     }
 
     private ConformanceError error(Run.Setting setting, Divergence found, List<String> reasons, String repeat) {
+        refuseKeptOut(setting, found);
         // The first line says whether the last event is enabled.
         List<String> events = new ArrayList<>();
         for (Done done : found.events()) {
@@ -452,16 +464,7 @@ public final class Spec {
         List<Event> events = Shrinker.events(found);
         List<Event> keptOut =
                 events.stream().filter(setting.moves()::isAlwaysKeptOut).toList();
-        if (keptOut.isEmpty()) {
-            return;
-        }
-        // An earlier one may have damaged a hidden variable. It is harmless if the code also fails without it.
-        List<Event> others = events.stream()
-                .filter(event -> !setting.moves().isAlwaysKeptOut(event))
-                .toList();
-        if (keptOut.contains(events.get(events.size() - 1))
-                || (found.kind() == Divergence.Kind.REPEATABLE
-                        && new Shrinker(setting).of(found.initial(), others).isEmpty())) {
+        if (!keptOut.isEmpty()) {
             throw new BadInputException("""
                     cannot tell whether %s: the code does not refuse %s.
                     A condition around the action rejects that in every state that was seen.

@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.checker.model.BadInputException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +171,25 @@ class GuardsTest {
                 "The last calls were: [Add(2), Add(1)]",
                 assertThrows(
                         BadInputException.class, () -> spec(folder, TILL + next).isFollowedBy(Damaged::new)));
+    }
+
+    @Tag("long")
+    @Test
+    void aHangAfterAnArgumentThatEveryStateRejectsIsUndecided() {
+        class Leaking extends Till {
+            final Semaphore permit = new Semaphore(1);
+
+            @Override
+            void add(int c) {
+                permit.acquireUninterruptibly();
+                super.add(List.of(0, 1).get(c));
+                permit.release();
+            }
+        }
+        String next = "Add(c) == open /\\ Sum(c)\nNext == Shut \\/ \\E c \\in 1..2 : IF c = 1 THEN Add(c) ELSE FALSE\n";
+        Spec spec = spec(folder, TILL + next).timeLimit(Duration.ofSeconds(5));
+        assertHas(
+                "does not refuse Add(2)", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Leaking::new)));
     }
 
     @Test
