@@ -75,6 +75,9 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
         if (writeTraces) {
             UnusedOptions.refuse(
                     command, "with --write-traces", "--engine", "--json", "--output", "--report", "--shard");
+            if (inputs.areOfRelease()) {
+                throw new BadInputException("--write-traces would change this release; use a clone, or --home");
+            }
             return new TraceWriter(inputs).run(catalog).exitStatus();
         }
         Console console = new Console();

@@ -87,6 +87,11 @@ public final class Inputs {
         return folder == null ? home().resolve("target") : Path.of(folder);
     }
 
+    /** Whether the specs and traces are those of an installed release, which no command may change. */
+    boolean areOfRelease() {
+        return !run.home().isGiven() && Files.exists(home().resolve("lib/conformance-core-suite.txt"));
+    }
+
     /** Reports an output file that is a folder, or whose folder does not exist. */
     static void checkFolder(String option, Path file) {
         if (file != null && Files.isDirectory(file)) {
