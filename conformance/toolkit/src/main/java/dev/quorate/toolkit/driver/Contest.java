@@ -40,8 +40,8 @@ final class Contest {
      */
     private boolean isTrusted = true;
 
-    /** Whether steps may follow the threads. Not if an impossible argument may have damaged a hidden variable. */
-    private boolean mayGoOn = true;
+    /** The orders of the calls in which one takes away the argument of another. */
+    private final List<List<Event>> impossible = new ArrayList<>();
 
     /**
      * A call that a thread has made.
@@ -79,14 +79,14 @@ final class Contest {
                 }
                 isTrusted &= run.doubts().size() == doubts;
                 used.accept(run.instance());
-                repeatAfterwards(run);
+                repeat(run, afterwards);
             }
         }
         return true;
     }
 
-    private void repeatAfterwards(Run run) {
-        for (Event event : afterwards) {
+    private void repeat(Run run, List<Event> events) {
+        for (Event event : events) {
             if (moves.isPossible(run.position(), event)) {
                 run.step(event);
             }
@@ -109,7 +109,9 @@ final class Contest {
                 return false;
             }
         }
-        mayGoOn &= isPossible || setting.code().notCompared().isEmpty();
+        if (!isPossible) {
+            impossible.add(order);
+        }
         return true;
     }
 
@@ -139,13 +141,14 @@ final class Contest {
      * @return what went wrong, if anything
      */
     Optional<Divergence> judge(Run run, List<Made> one, List<Made> other) {
+        int before = run.events().size();
         try {
             if (setting.mayRefuse() && isTrusted) {
                 run.compare(ends(run, run.trusted(), one, other), () -> UNEXPLAINED);
             }
             run.arrive(ends(run, run.position(), one, other), () -> UNEXPLAINED);
-            repeatAfterwards(run);
-            for (int i = 0; i < AFTERWARDS && afterwards.isEmpty() && mayGoOn; i++) {
+            repeat(run, afterwards);
+            for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
                 List<Event> enabled = surelyPossible(run.position());
                 if (!enabled.isEmpty()) {
                     run.step(enabled.get(random.nextInt(enabled.size())));
@@ -154,14 +157,27 @@ final class Contest {
             run.close();
             return Optional.empty();
         } catch (Divergence e) {
-            return Optional.of(e);
+            List<Event> steps = Shrinker.events(e).subList(before, e.events().size());
+            return impossible.stream().anyMatch(order -> failsAlone(order, steps)) ? Optional.empty() : Optional.of(e);
+        }
+    }
+
+    /** An impossible argument may do damage even without threads, which only later steps show. */
+    private boolean failsAlone(List<Event> order, List<Event> steps) {
+        try (Run run = new Run(setting, race.place().initial())) {
+            run.walkTo(race.place());
+            order.forEach(run::step);
+            repeat(run, steps);
+            return false;
+        } catch (Divergence e) {
+            return true;
         }
     }
 
     /** The enabled events whose arguments are possible whichever order the calls have had. */
     private List<Event> surelyPossible(Set<State> position) {
         return moves.enabled(position).stream()
-                .filter(event -> position.stream().allMatch(state -> moves.isPossible(Set.of(state), event)))
+                .filter(event -> moves.isSurelyPossible(position, event))
                 .toList();
     }
 

@@ -34,8 +34,9 @@ final class Divergence extends RuntimeException {
      * Something that was done with the code.
      *
      * @param isEnabled whether the spec allows it at this point
+     * @param isGuess whether its arguments are possible only in some of the states in which the spec may be
      */
-    record Done(Event event, boolean isEnabled) {
+    record Done(Event event, boolean isEnabled, boolean isGuess) {
         @Override
         public String toString() {
             return event + (isEnabled ? "" : ", which the spec does not enable here");
@@ -132,7 +133,7 @@ final class Divergence extends RuntimeException {
     /** This divergence, after a shorter way to the same place. */
     Divergence after(List<Event> path) {
         List<Done> shorter = new ArrayList<>();
-        path.forEach(event -> shorter.add(new Done(event, true)));
+        path.forEach(event -> shorter.add(new Done(event, true, false)));
         shorter.add(events.get(events.size() - 1));
         return new Divergence(kind, getMessage(), List.copyOf(shorter), this);
     }

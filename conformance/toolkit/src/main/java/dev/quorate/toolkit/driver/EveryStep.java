@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -32,6 +33,9 @@ final class EveryStep {
 
     private static final int MOST_CALLS = 30_000;
     private static final int WALK_LENGTH = 12;
+
+    /** Only slow code needs this long for them, such as a method that waits a while where it is disabled. */
+    private static final Duration WALK_TIME = Duration.ofSeconds(10);
 
     /** In these walks, the spec disables every third event. */
     private static final int DISABLED = 3;
@@ -96,7 +100,12 @@ final class EveryStep {
         Random random = new Random(0);
         long calls =
                 Math.min(MOST_CALLS, (long) CALLS_PER_PLACE * coverage.places().size());
+        long end = System.nanoTime() + WALK_TIME.toNanos();
         while (calls > 0) {
+            if (System.nanoTime() >= end) {
+                coverage.ranOutOfTime("random walks for the variables that are not compared");
+                return;
+            }
             Place place = coverage.places().get(random.nextInt(coverage.places().size()));
             try (Run run = new Run(setting, place.initial())) {
                 run.walkTo(place);

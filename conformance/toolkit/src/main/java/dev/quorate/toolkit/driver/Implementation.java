@@ -13,6 +13,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -264,7 +265,11 @@ final class Implementation {
         return takesChoices.computeIfAbsent(action, unknown -> {
             int count = action.parameters().size();
             // One overload may hide another. The report must then say that the other was never called.
-            overloads(action).forEach(method -> actions.putIfAbsent(method, action));
+            overloads(action).stream()
+                    // A subclass overrides these with other types.
+                    .filter(method ->
+                            Arrays.stream(method.getGenericParameterTypes()).noneMatch(TypeVariable.class::isInstance))
+                    .forEach(method -> actions.putIfAbsent(method, action));
             return methods(action.simpleName()).anyMatch(method -> method.getParameterCount() > count);
         });
     }

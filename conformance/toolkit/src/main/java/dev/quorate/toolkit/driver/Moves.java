@@ -144,6 +144,11 @@ final class Moves {
                         from(state).containsKey(event) || disabled.get(state).contains(event));
     }
 
+    /** Whether they are possible in each of these states. */
+    boolean isSurelyPossible(Set<State> position, Event event) {
+        return position.stream().allMatch(state -> isPossible(Set.of(state), event));
+    }
+
     /**
      * Whether a condition around the action has rejected this event in every state so far. That may be a check which
      * the code must make, as in {@code Trusted(m) /\ Receive(m)}. Or it only keeps out a senseless argument, as in

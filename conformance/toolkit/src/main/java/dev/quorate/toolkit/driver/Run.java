@@ -242,7 +242,7 @@ final class Run implements AutoCloseable {
     }
 
     private Reply invoke(Event event, boolean isEnabled) {
-        events.add(new Done(event, isEnabled));
+        events.add(new Done(event, isEnabled, trusted.size() > 1 && !moves.isSurelyPossible(trusted, event)));
         setting.watch.begin(this);
         try {
             return new Reply(event.method().invoke(instance, event.arguments()), null);

@@ -56,7 +56,8 @@ import java.util.stream.Stream;
  * nothing; it may throw an exception. That also holds if a guard in {@code Next}, an {@code IF} or a {@code CASE}
  * disables it. An action is only tried with arguments that are possible in that state. In {@code \E m \in msgs :
  * Receive(m)}, these are the messages in {@code msgs}. The same holds if an {@code IF} in the action selects one of
- * several choices. The report names the actions that were not tried with every combination of their arguments.
+ * several choices. The report names the actions that were not tried with every combination of their arguments. If
+ * {@code state()} leaves open whether an argument is possible, it is tried, but a failure is then undecided.
  *
  * <p>A condition around an action may reject an argument in every state. In {@code Trusted(m) /\ Receive(m)}, that is a
  * check which the code must make. In {@code leader # Nil /\ Beat(leader)}, it only keeps out Nil. The toolkit cannot
@@ -164,8 +165,8 @@ public final class Spec {
     /**
      * Carries out long random sequences of actions, instead of every step of the model. They also leave the bounds that
      * CONSTRAINT sets, so the model may have large constants. They begin in the initial states in turn, and end after
-     * ten seconds at most. The report says what they have covered. A failure is shortened, and names the seed with
-     * which it can be repeated.
+     * ten seconds at most; so does their repetition, if there is one. The report says what they have covered. A failure
+     * is shortened, and names the seed with which it can be repeated.
      */
     public Spec underRandomSteps() {
         return with(copy -> copy.isRandom = true);
@@ -442,6 +443,7 @@ public final class Spec {
 
     private ConformanceError error(Run.Setting setting, Divergence found, List<String> reasons, String repeat) {
         refuseKeptOut(setting, found);
+        refuseGuess(setting, found);
         // The first line says whether the last event is enabled.
         List<String> events = new ArrayList<>();
         for (Done done : found.events()) {
@@ -461,18 +463,36 @@ public final class Spec {
 
     /** The code is not blamed for an argument that may be senseless, but it does not pass either. */
     private void refuseKeptOut(Run.Setting setting, Divergence found) {
-        List<Event> events = Shrinker.events(found);
-        List<Event> keptOut =
-                events.stream().filter(setting.moves()::isAlwaysKeptOut).toList();
+        List<Event> keptOut = Shrinker.events(found).stream()
+                .filter(setting.moves()::isAlwaysKeptOut)
+                .toList();
         if (!keptOut.isEmpty()) {
-            throw new BadInputException("""
+            throw new BadInputException(
+                    """
                     cannot tell whether %s: the code does not refuse %s.
                     A condition around the action rejects that in every state that was seen.
                     If a caller can pass it, the code lacks a check. If not, let the method of your test refuse it.
+                    The last calls were: %s""".formatted(title(setting, false), keptOut.get(keptOut.size() - 1), lastCalls(found)));
+        }
+    }
+
+    /** Nor is it blamed for an argument that may not exist after the choice that it has made unseen. */
+    private void refuseGuess(Run.Setting setting, Divergence found) {
+        found.events().stream().filter(Done::isGuess).findFirst().ifPresent(guess -> {
+            throw new BadInputException("""
+                    cannot tell whether %s: %s.
+                    The arguments of %s may have been impossible. That depends on what state() does not show: %s.
                     The last calls were: %s""".formatted(
                             title(setting, false),
-                            keptOut.get(keptOut.size() - 1),
-                            events.subList(Math.max(0, events.size() - LAST_CALLS), events.size())));
-        }
+                            found.getMessage(),
+                            guess.event(),
+                            String.join(", ", setting.code().notCompared()),
+                            lastCalls(found)));
+        });
+    }
+
+    private static List<Event> lastCalls(Divergence found) {
+        List<Event> events = Shrinker.events(found);
+        return events.subList(Math.max(0, events.size() - LAST_CALLS), events.size());
     }
 }

@@ -4,11 +4,15 @@ import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
 import static dev.quorate.toolkit.driver.SmallSpecs.failure;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.quorate.checker.model.BadInputException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -25,6 +29,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HiddenVariablesTest {
     private static final int MODES = 5;
     private static final int INPUTS = 5;
+    private static final String NETWORK = """
+            VARIABLES msgs, count, shown
+            Init == msgs = {1, 2} /\\ count = 0 /\\ shown = 0
+            Deliver(m) == msgs' = msgs \\ {m} /\\ count' = count + 1 /\\ shown' = shown
+            Publish == shown' = count /\\ UNCHANGED <<msgs, count>>
+            Next == Publish \\/ \\E m \\in msgs : Deliver(m)
+            """;
 
     @TempDir
     private Path folder;
@@ -86,18 +97,68 @@ class HiddenVariablesTest {
                 IntStream.range(0, message).forEach(super::deliver);
             }
         }
-        Spec spec = spec(folder, """
-                VARIABLES msgs, count, shown
-                Init == msgs = {1, 2} /\\ count = 0 /\\ shown = 0
-                Deliver(m) == msgs' = msgs \\ {m} /\\ count' = count + 1 /\\ shown' = shown
-                Publish == shown' = count /\\ UNCHANGED <<msgs, count>>
-                Next == Publish \\/ \\E m \\in msgs : Deliver(m)
-                """);
+        Spec spec = spec(folder, NETWORK);
         Spec refinement = spec.asRefinement();
         for (Spec way : List.of(refinement.underThreads(), refinement.underRandomSteps(1), spec.underThreads())) {
             way.isFollowedBy(Inbox::new);
             assertHas("publish does not do what the spec does", failure(way, Doubling::new));
         }
+    }
+
+    @Test
+    void aRaceForOneArgumentIsFoundByItsHiddenEffect() {
+        class Checking extends Inbox {
+            private final Set<Integer> delivered = new HashSet<>();
+
+            synchronized boolean isNew(int message) {
+                return !delivered.contains(message);
+            }
+
+            synchronized void accept(int message) {
+                delivered.add(message);
+                super.deliver(message);
+            }
+
+            @Override
+            @SuppressWarnings("UnsynchronizedOverridesSynchronized") // This is the bug.
+            void deliver(int message) {
+                if (isNew(message)) {
+                    accept(message);
+                }
+            }
+        }
+        assertHas("when two threads call it", failure(spec(folder, NETWORK).underThreads(), Checking::new));
+    }
+
+    @Test
+    void aFailureAfterAChoiceThatIsNotShownIsUndecided() {
+        class Pool {
+            record State(int size) {}
+
+            final Map<Integer, StringBuilder> busy = new HashMap<>();
+
+            void open() {
+                busy.putIfAbsent(busy.containsKey(1) ? 2 : 1, new StringBuilder());
+            }
+
+            void finish(int c) {
+                busy.remove(c).setLength(0);
+            }
+
+            State state() {
+                return new State(busy.size());
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES busy, size
+                Init == busy = {} /\\ size = 0
+                Open == \\E c \\in (1..2) \\ busy : busy' = busy \\cup {c} /\\ size' = size + 1
+                Finish(c) == busy' = busy \\ {c} /\\ size' = size - 1
+                Next == Open \\/ \\E c \\in busy : Finish(c)
+                """).choosingIn("open");
+        assertHas(
+                "That depends on what state() does not show: busy",
+                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Pool::new)));
     }
 
     static IntStream seeds() {

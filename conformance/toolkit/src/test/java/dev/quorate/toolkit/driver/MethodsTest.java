@@ -123,6 +123,21 @@ class MethodsTest {
         assertHas("never carried out: Deposit(int)", spec(folder, ACCOUNT).isFollowedBy(Twice::new));
     }
 
+    @Test
+    void anOverriddenGenericMethodIsNoOverload() {
+        abstract class Generic<T> extends Account {
+            abstract void put(T n);
+        }
+        class Register extends Generic<Integer> {
+            @Override
+            void put(Integer n) {
+                balance = n;
+            }
+        }
+        Spec spec = spec(folder, "VARIABLE balance\nInit == balance = 0\nPut(n) == balance' = n\nNext == Put(1)\n");
+        assertEquals(Set.of("Put"), spec.isFollowedBy(Register::new).actions().keySet());
+    }
+
     sealed interface Shown {
         record State(int balance) implements Shown {}
     }
