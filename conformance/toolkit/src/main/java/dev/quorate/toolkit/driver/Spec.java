@@ -61,10 +61,9 @@ import java.util.stream.Stream;
  *
  * <p>A condition around an action may reject an argument in every state. In {@code Trusted(m) /\ Receive(m)}, that is a
  * check which the code must make. In {@code leader # Nil /\ Beat(leader)}, it only keeps out Nil. The toolkit cannot
- * tell these apart. So it first leaves such arguments out, and then repeats the check with them, accepting any exception.
- * If the method acts on one, the test ends undecided, with a {@link BadInputException}. Then add the check to the code,
- * or to the method of your test. A conjunct in front of constant arguments, as in {@code \E i, j \in Node : i # j /\
- * Send(i, j)}, is an ordinary guard.
+ * tell these apart, so it tries both, and accepts any exception. If the method acts on such an argument, the test ends
+ * undecided, with a {@link BadInputException}. Then add the check to the code, or to the method of your test. A
+ * conjunct in front of constant arguments, as in {@code \E i, j \in Node : i # j /\ Send(i, j)}, is an ordinary guard.
  *
  * <p><b>Choices.</b> An action may choose a value itself, as in {@code Receive(n) == \E m \in msgs : …}, in PlusCal's
  * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
@@ -165,8 +164,8 @@ public final class Spec {
     /**
      * Carries out long random sequences of actions, instead of every step of the model. They also leave the bounds that
      * CONSTRAINT sets, so the model may have large constants. They begin in the initial states in turn, and end after
-     * ten seconds at most; so does their repetition, if there is one. The report says what they have covered. A failure
-     * is shortened, and names the seed with which it can be repeated.
+     * ten seconds at most. The report says what they have covered. A failure is shortened, and names the seed with
+     * which it can be repeated.
      */
     public Spec underRandomSteps() {
         return with(copy -> copy.isRandom = true);
@@ -315,7 +314,7 @@ public final class Spec {
             }
             String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
             // These come last, because a failure tells more.
-            if (moves.admitKeptOut()) {
+            if (!isRandom && moves.admitKeptOut()) {
                 coverage = new Coverage(setting);
                 report = compare(setting, coverage, began);
             }
@@ -354,6 +353,8 @@ public final class Spec {
 
     private Report random(Run.Setting setting, Coverage coverage, long began) {
         setting.moves().explore(FIRST_STATES);
+        // Which events are always kept out changes with each run, but a seed must repeat its run alone.
+        setting.moves().admitKeptOut();
         setting.code().refuseMissing();
         RandomSteps check = new RandomSteps(setting, coverage, seed.orElseGet(() -> new Random().nextInt(1_000_000)));
         try {
