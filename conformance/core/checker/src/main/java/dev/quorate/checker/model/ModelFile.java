@@ -141,7 +141,8 @@ public final class ModelFile {
     /** Gives new values to those of these constants that a configuration assigns. */
     public static String withValues(String configuration, Map<String, Value> constants) {
         StringBuilder text = new StringBuilder(configuration);
-        List<MatchResult> starts = Pattern.compile(ASSIGNMENT + "|" + SECTION)
+        // A value ends at the next assignment, which may have parameters, or at the next section.
+        List<MatchResult> starts = Pattern.compile(ASSIGNMENT + "|\\w+\\s*\\(|" + SECTION)
                 .matcher(code(configuration))
                 .results()
                 .toList();

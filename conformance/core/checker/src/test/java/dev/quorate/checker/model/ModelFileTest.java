@@ -51,6 +51,13 @@ class ModelFileTest {
     }
 
     @Test
+    void aNewValueKeepsTheNextAssignment() {
+        assertEquals(
+                "CONSTANT N = 9\nF(1, 2) = 3",
+                ModelFile.withValues("CONSTANT N = 1 F(1, 2) = 3", Map.of("N", Value.of(9))));
+    }
+
+    @Test
     void aHugeNumberOfWorkersIsBadInput() {
         assertThrows(BadInputException.class, () -> read("\\* @workers 3000000000"));
     }
