@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,14 +26,14 @@ public final class UnexplainedLog {
     }
 
     /**
-     * Copies the run up to the line that is not explained.
+     * Copies the run up to the line that is not explained. If the story of an undecided log names a line, copies all.
      *
      * @param validation of this log alone
-     * @return its story, with the place in the copy; the same story if it has not failed
+     * @return its story, with the place in the copy; the same story if it names no place
      */
     public static List<String> copy(Path log, Path copy, Validation validation) {
         if (validation.status() != Status.FAILED) {
-            return validation.story();
+            return copyAll(log, copy, validation.story());
         }
         // The header is line 1.
         long unexplained = validation.explained() + 2;
@@ -55,5 +56,17 @@ public final class UnexplainedLog {
         return validation.story().stream()
                 .map(line -> line.replace(log + ":" + unexplained, copy + ":" + run.size()))
                 .toList();
+    }
+
+    private static List<String> copyAll(Path log, Path copy, List<String> story) {
+        if (story.stream().anyMatch(line -> line.contains(log + ":"))) {
+            try {
+                Files.createDirectories(copy.getParent());
+                Files.copy(log, copy, StandardCopyOption.REPLACE_EXISTING);
+            } catch (IOException e) {
+                throw new UncheckedIOException(copy + ": cannot copy the log: " + e.getMessage(), e);
+            }
+        }
+        return story.stream().map(line -> line.replace(log + ":", copy + ":")).toList();
     }
 }

@@ -36,6 +36,14 @@ class UnexplainedLogTest {
     }
 
     @Test
+    void anUndecidedLogIsKeptIfTheStoryNamesALine() throws IOException {
+        Path log = Files.write(folder.resolve("raft.ndjson"), List.of(HEADER, INIT));
+        Path copy = UnexplainedLog.file(folder, "raft");
+        assertEquals(List.of(copy + ":2"), UnexplainedLog.copy(log, copy, validation(Status.UNDECIDED, log + ":2")));
+        assertEquals(-1, Files.mismatch(log, copy));
+    }
+
+    @Test
     void nothingIsKeptOfAnExplainedLog() throws IOException {
         Path copy = UnexplainedLog.file(folder, "raft");
         assertEquals(List.of(), UnexplainedLog.copy(folder.resolve("raft.ndjson"), copy, validation(Status.OK)));
