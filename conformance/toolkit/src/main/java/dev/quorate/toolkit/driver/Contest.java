@@ -149,10 +149,9 @@ final class Contest {
             run.arrive(ends(run, run.position(), one, other), () -> UNEXPLAINED);
             repeat(run, afterwards);
             for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
-                List<Event> enabled = surelyPossible(run.position());
-                if (!enabled.isEmpty()) {
-                    run.step(enabled.get(random.nextInt(enabled.size())));
-                }
+                takeAny(run, moves.enabled(run.position()));
+                // A permit that was given back twice shows only where the spec has run out of permits.
+                takeAny(run, moves.disabled(run.position(), run.position()));
             }
             run.close();
             return Optional.empty();
@@ -174,11 +173,14 @@ final class Contest {
         }
     }
 
-    /** The enabled events whose arguments are possible whichever order the calls have had. */
-    private List<Event> surelyPossible(Set<State> position) {
-        return moves.enabled(position).stream()
-                .filter(event -> moves.isSurelyPossible(position, event))
+    /** Carries out a random one of those events whose arguments make sense, whichever order the calls have had. */
+    private void takeAny(Run run, Set<Event> events) {
+        List<Event> possible = events.stream()
+                .filter(event -> moves.isSurelyPossible(run.position(), event) && !moves.isAlwaysKeptOut(event))
                 .toList();
+        if (!possible.isEmpty()) {
+            run.step(possible.get(random.nextInt(possible.size())));
+        }
     }
 
     private Set<State> ends(Run run, Set<State> start, List<Made> one, List<Made> other) {

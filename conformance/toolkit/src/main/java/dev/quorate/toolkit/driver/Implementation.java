@@ -264,7 +264,7 @@ final class Implementation {
     private boolean takesChoices(Action action) {
         return takesChoices.computeIfAbsent(action, unknown -> {
             int count = action.parameters().size();
-            // One overload may hide another. The report must then say that the other was never called.
+            // Another overload may hide one of these. The report must then say that it was never called.
             overloads(action).stream()
                     // A subclass overrides these with other types.
                     .filter(method ->

@@ -157,8 +157,9 @@ final class Run implements AutoCloseable {
         boolean mayRefuse = refusal != Refusal.FORBIDDEN;
         Set<State> before = position;
         boolean isEnabled = moves.enabled(before).contains(event);
-        // An event that is enabled only if an earlier one was refused unseen does not count as refused.
-        boolean isExpected = !moves.outcomes(trusted, event).isEmpty();
+        // The code has not refused an event that may be disabled in the state in which it probably is.
+        boolean isExpected =
+                trusted.stream().allMatch(state -> moves.enabled(Set.of(state)).contains(event));
         Reply reply = invoke(event, isEnabled);
         Set<State> done = refusal == Refusal.ASSUMED ? Set.of() : moves.done(before, event, reply);
         Set<State> unchanged = moves.unchanged(before, event, reply, mayRefuse, mayRefuse);

@@ -195,6 +195,41 @@ class ThreadsTest {
     }
 
     @Test
+    void aRaceIsFoundThatOnlyWeakensAGuard() {
+        class Pool {
+            record State(Set<Integer> out) {}
+
+            private final Set<Integer> out = new HashSet<>();
+            private int permits = 1;
+
+            synchronized void borrow(int client) {
+                permits -= permits > 0 && out.add(client) ? 1 : 0;
+            }
+
+            void giveBack(int client) {
+                if (state().out().contains(client)) {
+                    synchronized (this) {
+                        out.remove(client);
+                        permits++;
+                    }
+                }
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(out));
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLE out
+                Init == out = {}
+                Borrow(c) == out = {} /\\ out' = {c}
+                GiveBack(c) == c \\in out /\\ out' = {}
+                Next == \\E c \\in 1..2 : Borrow(c) \\/ GiveBack(c)
+                """);
+        assertHas("when two threads call it", failure(spec.underThreads(), Pool::new));
+    }
+
+    @Test
     void whatLincheckCannotLookIntoIsFound() {
         record Log(Map<String, List<StringBuilder>> lines, Object more) {}
         Log log =
