@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Code that hides variables. A refinement is tested with the same steps as code that may not refuse. */
 @Tag("long")
-@SuppressWarnings("unused") // The check looks for these methods by name.
+@SuppressWarnings({"unused", "SameNameButDifferent"}) // The toolkit finds the methods and records by their names.
 class HiddenVariablesTest {
     private static final int MODES = 5;
     private static final int INPUTS = 5;
