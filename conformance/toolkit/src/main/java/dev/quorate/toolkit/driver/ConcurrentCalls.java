@@ -67,6 +67,7 @@ final class ConcurrentCalls {
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
+    private final Contest.Patience patience = new Contest.Patience();
     private Iterator<Race> left;
     private int interleavings;
     private int budget;
@@ -175,6 +176,7 @@ final class ConcurrentCalls {
             }
         }
         return covered()
+                + (patience.isOver() ? "\n    not finished in time: disabled actions after the threads" : "")
                 + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
     }
 
@@ -277,7 +279,7 @@ final class ConcurrentCalls {
     private List<List<Actor>> next() {
         while (left.hasNext() && interleavings < budget) {
             end();
-            contest = new Contest(setting, left.next(), afterFailure);
+            contest = new Contest(setting, left.next(), afterFailure, patience);
             if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));

@@ -1,7 +1,9 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -25,6 +27,7 @@ final class Contest {
     private final Run.Setting setting;
     private final Moves moves;
     private final Race race;
+    private final Patience patience;
     private final Random random = new Random(0);
 
     /** The steps after the threads; empty for random ones. */
@@ -50,7 +53,17 @@ final class Contest {
      */
     record Made(Event event, Reply reply, int after) {}
 
-    Contest(Run.Setting setting, Race race, List<Event> afterwards) {
+    /** The time that all races have left for later steps that may be disabled. A method may wait a while there. */
+    static final class Patience {
+        private Duration left = Duration.ofSeconds(10);
+
+        boolean isOver() {
+            return left.isNegative();
+        }
+    }
+
+    Contest(Run.Setting setting, Race race, List<Event> afterwards, Patience patience) {
+        this.patience = patience;
         this.afterwards = afterwards;
         this.setting = setting;
         this.race = race;
@@ -97,9 +110,10 @@ final class Contest {
         boolean isPossible = true;
         for (Event event : order) {
             isPossible &= run.isPossible(event);
+            boolean mayRefuse =
+                    setting.mayRefuse() && moves.enabled(run.position()).contains(event);
             try {
-                Run.Outcome outcome = run.step(event);
-                if (outcome == Run.Outcome.REFUSED || outcome == Run.Outcome.UNKNOWN) {
+                if (run.step(event) != Run.Outcome.DONE && mayRefuse) {
                     ignored.add(event);
                 }
             } catch (Divergence e) {
@@ -141,45 +155,70 @@ final class Contest {
      * @return what went wrong, if anything
      */
     Optional<Divergence> judge(Run run, List<Made> one, List<Made> other) {
-        int before = run.events().size();
         try {
             if (setting.mayRefuse() && isTrusted) {
                 run.compare(ends(run, run.trusted(), one, other), () -> UNEXPLAINED);
             }
-            run.arrive(ends(run, run.position(), one, other), () -> UNEXPLAINED);
+            run.resume(ends(run, run.position(), one, other), () -> UNEXPLAINED);
+        } catch (Divergence e) {
+            return Optional.of(e);
+        }
+        int before = run.events().size();
+        Set<State> ends = run.position();
+        try {
             repeat(run, afterwards);
             for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
-                takeAny(run, moves.enabled(run.position()));
+                takeAny(run, run.enabled());
                 // A permit that was given back twice shows only where the spec has run out of permits.
-                takeAny(run, moves.disabled(run.position(), run.position()));
+                takeAny(run, run.disabled());
             }
             run.close();
             return Optional.empty();
         } catch (Divergence e) {
-            List<Event> steps = Shrinker.events(e).subList(before, e.events().size());
-            return impossible.stream().anyMatch(order -> failsAlone(order, steps)) ? Optional.empty() : Optional.of(e);
+            List<Done> steps = e.events().subList(before, e.events().size());
+            boolean isGuess = steps.stream().anyMatch(Done::isGuess);
+            boolean isExcused = orders(race.one(), race.other()).stream()
+                    .anyMatch(order -> (isGuess || impossible.contains(order)) && failsAlone(order, ends, steps));
+            return isExcused ? Optional.empty() : Optional.of(e);
         }
     }
 
-    /** An impossible argument may do damage even without threads, which only later steps show. */
-    private boolean failsAlone(List<Event> order, List<Event> steps) {
+    /**
+     * Whether the code fails at the same step after one thread has made the calls. An impossible argument may cause
+     * that, and after a race we may not know which are possible: either of two jobs may be the first in a queue.
+     *
+     * @param ends the states in which the spec may be after the threads
+     */
+    private boolean failsAlone(List<Event> order, Set<State> ends, List<Done> steps) {
+        int length = -1;
         try (Run run = new Run(setting, race.place().initial())) {
             run.walkTo(race.place());
             order.forEach(run::step);
-            repeat(run, steps);
+            run.resume(ends, () -> UNEXPLAINED);
+            length = run.events().size() + steps.size();
+            steps.forEach(step -> run.step(step.event()));
             return false;
         } catch (Divergence e) {
-            return true;
+            return e.events().size() == length;
         }
     }
 
-    /** Carries out a random one of those events whose arguments make sense, whichever order the calls have had. */
-    private void takeAny(Run run, Set<Event> events) {
-        List<Event> possible = events.stream()
-                .filter(event -> moves.isSurelyPossible(run.position(), event) && !moves.isAlwaysKeptOut(event))
+    private void takeAny(Run run, List<Event> events) {
+        List<Event> allowed = events.stream()
+                .filter(event -> !moves.isAlwaysKeptOut(event) && (!patience.isOver() || run.isExpected(event)))
                 .toList();
-        if (!possible.isEmpty()) {
-            run.step(possible.get(random.nextInt(possible.size())));
+        if (allowed.isEmpty()) {
+            return;
+        }
+        Event event = allowed.get(random.nextInt(allowed.size()));
+        boolean mayWait = !run.isExpected(event);
+        long began = System.nanoTime();
+        try {
+            run.step(event);
+        } finally {
+            if (mayWait) {
+                patience.left = patience.left.minusNanos(System.nanoTime() - began);
+            }
         }
     }
 

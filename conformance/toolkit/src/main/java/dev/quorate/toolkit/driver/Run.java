@@ -133,6 +133,11 @@ final class Run implements AutoCloseable {
         return moves.isPossible(trusted, event);
     }
 
+    /** Whether each of the trusted states enables an event. */
+    boolean isExpected(Event event) {
+        return trusted.stream().allMatch(state -> moves.enabled(Set.of(state)).contains(event));
+    }
+
     /** The beginnings of this run that follow the spec only if the code has refused a step without showing it. */
     List<List<Done>> doubts() {
         return doubts.stream().map(length -> events.subList(0, length)).toList();
@@ -157,9 +162,8 @@ final class Run implements AutoCloseable {
         boolean mayRefuse = refusal != Refusal.FORBIDDEN;
         Set<State> before = position;
         boolean isEnabled = moves.enabled(before).contains(event);
-        // The code has not refused an event that may be disabled in the state in which it probably is.
-        boolean isExpected =
-                trusted.stream().allMatch(state -> moves.enabled(Set.of(state)).contains(event));
+        // Doing nothing is a refusal only if the event is surely enabled.
+        boolean isExpected = isExpected(event);
         Reply reply = invoke(event, isEnabled);
         Set<State> done = refusal == Refusal.ASSUMED ? Set.of() : moves.done(before, event, reply);
         Set<State> unchanged = moves.unchanged(before, event, reply, mayRefuse, mayRefuse);
@@ -261,8 +265,14 @@ final class Run implements AutoCloseable {
      *
      * @throws Divergence if none fits
      */
-    void arrive(Set<State> allowed, Supplier<String> otherwise) {
+    private void arrive(Set<State> allowed, Supplier<String> otherwise) {
         position = compare(allowed, otherwise);
+    }
+
+    /** The same after calls that this run has not made itself. */
+    void resume(Set<State> allowed, Supplier<String> otherwise) {
+        arrive(allowed, otherwise);
+        trusted = position;
     }
 
     /**

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.checker.model.BadInputException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -131,6 +132,54 @@ class HiddenVariablesTest {
     }
 
     @Test
+    void aRaceIsFoundAlthoughItsHiddenOrderDecidesTheNextArgument() {
+        class Jobs {
+            record State(Set<Integer> submitted, List<Integer> done) {}
+
+            private final Set<Integer> submitted = new HashSet<>();
+            private final List<Integer> done = new ArrayList<>();
+            private final int[] queue = new int[2];
+            private int tail;
+
+            synchronized boolean isNew(int job) {
+                return submitted.add(job);
+            }
+
+            void submit(int job) {
+                if (isNew(job)) {
+                    queue[tail++] = job;
+                }
+            }
+
+            /** Does not look at its argument, so a wrong guess of the order fails, too. */
+            synchronized void run(int job) {
+                done.add(queue[done.size()]);
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(submitted), List.copyOf(done));
+            }
+        }
+        class Locked extends Jobs {
+            @Override
+            synchronized void submit(int job) {
+                super.submit(job);
+            }
+        }
+        Spec spec = spec(folder, """
+                LOCAL INSTANCE Sequences
+                VARIABLES submitted, queue, done
+                Init == submitted = {} /\\ queue = <<>> /\\ done = <<>>
+                Submit(j) == /\\ j \\notin submitted /\\ submitted' = submitted \\cup {j}
+                             /\\ queue' = Append(queue, j) /\\ done' = done
+                Run(j) == done' = Append(done, j) /\\ queue' = Tail(queue) /\\ submitted' = submitted
+                Next == (\\E j \\in 1..2 : Submit(j)) \\/ \\E j \\in {queue[i] : i \\in {1} \\cap DOMAIN queue} : Run(j)
+                """).underThreads();
+        spec.isFollowedBy(Locked::new);
+        assertHas("when two threads call it", failure(spec, Jobs::new));
+    }
+
+    @Test
     void aFailureAfterAChoiceThatIsNotShownIsUndecided() {
         class Pool {
             record State(int size) {}
@@ -159,6 +208,33 @@ class HiddenVariablesTest {
         assertHas(
                 "That depends on what state() does not show: busy",
                 assertThrows(BadInputException.class, () -> spec.isFollowedBy(Pool::new)));
+    }
+
+    @Test
+    void aRefinementMayIgnoreUnderThreadsWhatOnlySomeHiddenStatesEnable() {
+        class Hoarding {
+            record State(int size) {}
+
+            private int size;
+
+            synchronized void open() {
+                size = 1;
+            }
+
+            void finish(int c) {}
+
+            synchronized State state() {
+                return new State(size);
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES busy, size
+                Init == busy = {} /\\ size = 0
+                Open == busy = {} /\\ size' = 1 /\\ \\E c \\in 1..2 : busy' = {c}
+                Finish(c) == c \\in busy /\\ busy' = {} /\\ size' = 0
+                Next == Open \\/ \\E c \\in 1..2 : Finish(c)
+                """);
+        spec.choosingIn("open").asRefinement("Finish").underThreads().isFollowedBy(Hoarding::new);
     }
 
     static IntStream seeds() {
