@@ -35,6 +35,18 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The launcher's stack. MirrorsTest runs TLC, which recurses over each vote of a long run. -->
+          <argLine>${surefire.jvm} -Duser.language=en -Duser.country=US -Xss4m</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>tests</id>
