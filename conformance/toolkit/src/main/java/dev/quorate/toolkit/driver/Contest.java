@@ -1,7 +1,6 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
-import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,7 +91,9 @@ final class Contest {
                 }
                 isTrusted &= run.doubts().size() == doubts;
                 used.accept(run.instance());
-                repeat(run, afterwards);
+                if (!impossible.contains(order)) {
+                    repeat(run, afterwards);
+                }
             }
         }
         return true;
@@ -175,31 +176,34 @@ final class Contest {
             run.close();
             return Optional.empty();
         } catch (Divergence e) {
-            List<Done> steps = e.events().subList(before, e.events().size());
-            boolean isGuess = steps.stream().anyMatch(Done::isGuess);
-            boolean isExcused = orders(race.one(), race.other()).stream()
-                    .anyMatch(order -> (isGuess || impossible.contains(order)) && failsAlone(order, ends, steps));
+            List<Event> steps = Shrinker.events(e).subList(before, e.events().size());
+            boolean isExcused =
+                    orders(race.one(), race.other()).stream().anyMatch(order -> excuses(order, ends, steps, e));
             return isExcused ? Optional.empty() : Optional.of(e);
         }
     }
 
     /**
-     * Whether the code fails at the same step after one thread has made the calls. An impossible argument may cause
-     * that, and after a race we may not know which are possible: either of two jobs may be the first in a queue.
+     * Whether one thread causes the very same failure, with an argument that may be impossible. After a race we may not
+     * know which are possible: either of two jobs may be the first in a queue.
      *
      * @param ends the states in which the spec may be after the threads
      */
-    private boolean failsAlone(List<Event> order, Set<State> ends, List<Done> steps) {
+    private boolean excuses(List<Event> order, Set<State> ends, List<Event> steps, Divergence seen) {
+        boolean isPossible = !impossible.contains(order);
         int length = -1;
         try (Run run = new Run(setting, race.place().initial())) {
             run.walkTo(race.place());
             order.forEach(run::step);
             run.resume(ends, () -> UNEXPLAINED);
             length = run.events().size() + steps.size();
-            steps.forEach(step -> run.step(step.event()));
+            for (Event step : steps) {
+                isPossible &= moves.isSurelyPossible(run.position(), step);
+                run.step(step);
+            }
             return false;
         } catch (Divergence e) {
-            return e.events().size() == length;
+            return !isPossible && e.events().size() == length && e.isSameAs(seen);
         }
     }
 

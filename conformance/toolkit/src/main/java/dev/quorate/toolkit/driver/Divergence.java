@@ -119,6 +119,14 @@ final class Divergence extends RuntimeException {
         return symptom.equals(other.symptom);
     }
 
+    /** Whether the values are equal, too. Of an exception only the class counts, as the JIT may drop the rest. */
+    boolean isSameAs(Divergence other) {
+        if (getCause() != null && other.getCause() != null) {
+            return getCause().getClass() == other.getCause().getClass();
+        }
+        return getMessage().equals(other.getMessage()) && differences.equals(other.differences);
+    }
+
     /** Whether the same events lead to the same divergence again. */
     Kind kind() {
         return kind;

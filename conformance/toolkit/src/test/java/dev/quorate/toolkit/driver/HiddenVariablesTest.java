@@ -180,6 +180,52 @@ class HiddenVariablesTest {
     }
 
     @Test
+    void aWrongGuessDoesNotExcuseAnotherFailureOfTheSameStep() {
+        class Auction {
+            record State(Set<Integer> bids, List<Integer> sold) {}
+
+            private final Set<Integer> bids = new HashSet<>();
+            private List<Integer> sold = List.of();
+            private int winner;
+            private int price;
+
+            synchronized boolean isNew(int bidder) {
+                return bids.add(bidder);
+            }
+
+            void bid(int bidder) {
+                if (isNew(bidder) && winner == 0) {
+                    winner = bidder;
+                    price = 10 * bidder;
+                }
+            }
+
+            synchronized void settle(int bidder) {
+                sold = List.of(winner, price);
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(bids), sold);
+            }
+        }
+        class Locked extends Auction {
+            @Override
+            synchronized void bid(int bidder) {
+                super.bid(bidder);
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES bids, winner, sold
+                Init == bids = {} /\\ winner = {} /\\ sold = <<>>
+                Bid(c) == bids' = bids \\cup {c} /\\ winner' = (IF winner = {} THEN {c} ELSE winner) /\\ sold' = sold
+                Settle(c) == sold' = <<c, 10 * c>> /\\ UNCHANGED <<bids, winner>>
+                Next == (\\E c \\in 1..2 : Bid(c)) \\/ \\E c \\in winner : Settle(c)
+                """).underThreads();
+        spec.isFollowedBy(Locked::new);
+        assertHas("when two threads call it", failure(spec, Auction::new));
+    }
+
+    @Test
     void aFailureAfterAChoiceThatIsNotShownIsUndecided() {
         class Pool {
             record State(int size) {}
