@@ -66,6 +66,7 @@ final class ConcurrentCalls {
     private final List<Race> best;
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
+    private final Set<Race> undecided = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
     private final Contest.Patience patience = new Contest.Patience();
     private Iterator<Race> left;
@@ -176,6 +177,10 @@ final class ConcurrentCalls {
             }
         }
         return covered()
+                + (undecided.isEmpty()
+                        ? ""
+                        : "\n    undecided: %,d, after which a step fails as it does with an impossible argument"
+                                .formatted(undecided.size()))
                 + (patience.isOver() ? "\n    not finished in time: disabled actions after the threads" : "")
                 + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
     }
@@ -334,6 +339,9 @@ final class ConcurrentCalls {
         List<Made> one = made(race.one(), results.get(0), 1);
         List<Made> other = made(race.other(), results.get(1), 0);
         Optional<Divergence> wrong = contest.judge(run, one, other);
+        if (contest.hasExcused()) {
+            undecided.add(race);
+        }
         if (wrong.isPresent()) {
             List<Done> events = wrong.get().events();
             afterFailure = events.stream().skip(before.size()).map(Done::event).toList();

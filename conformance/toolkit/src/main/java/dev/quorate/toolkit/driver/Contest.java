@@ -45,6 +45,8 @@ final class Contest {
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
 
+    private boolean hasExcused;
+
     /**
      * A call that a thread has made.
      *
@@ -177,14 +179,22 @@ final class Contest {
             return Optional.empty();
         } catch (Divergence e) {
             List<Event> steps = Shrinker.events(e).subList(before, e.events().size());
-            boolean isExcused =
-                    orders(race.one(), race.other()).stream().anyMatch(order -> excuses(order, ends, steps, e));
-            return isExcused ? Optional.empty() : Optional.of(e);
+            if (orders(race.one(), race.other()).stream().noneMatch(order -> excuses(order, ends, steps, e))) {
+                return Optional.of(e);
+            }
+            hasExcused = true;
+            run.abandon();
+            return Optional.empty();
         }
     }
 
+    /** Whether a failure was put down to an argument. A race that fails in the same way would go unnoticed. */
+    boolean hasExcused() {
+        return hasExcused;
+    }
+
     /**
-     * Whether one thread causes the very same failure, with an argument that may be impossible. After a race we may not
+     * Whether one thread causes the same failure, with an argument that may be impossible. After a race we may not
      * know which are possible: either of two jobs may be the first in a queue.
      *
      * @param ends the states in which the spec may be after the threads

@@ -119,7 +119,7 @@ final class Divergence extends RuntimeException {
         return symptom.equals(other.symptom);
     }
 
-    /** Whether the values are equal, too. Of an exception only the class counts, as the JIT may drop the rest. */
+    /** Whether the values are equal, too. Of an exception only the class counts: its text may hold a time. */
     boolean isSameAs(Divergence other) {
         if (getCause() != null && other.getCause() != null) {
             return getCause().getClass() == other.getCause().getClass();

@@ -30,6 +30,11 @@ record Reply(Object value, Throwable thrown) {
                         || thrown instanceof ConcurrentModificationException);
     }
 
+    /** Without the text of an exception, which may differ when the same calls are repeated. */
+    String inBrief() {
+        return thrown == null ? toString() : "throws " + thrown.getClass().getName();
+    }
+
     @Override
     public String toString() {
         return thrown == null ? "returns " + value : "throws " + thrown;

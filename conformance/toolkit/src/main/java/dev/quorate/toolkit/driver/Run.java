@@ -177,7 +177,7 @@ final class Run implements AutoCloseable {
                 return method + " changes the state, but the spec does not enable it here";
             }
             return done.isEmpty()
-                    ? "%s %s, but changes the state".formatted(method, reply)
+                    ? "%s %s, but changes the state".formatted(method, reply.inBrief())
                     : method + " does not do what the spec does";
         });
         if (refusal == Refusal.IF_SEEN) {

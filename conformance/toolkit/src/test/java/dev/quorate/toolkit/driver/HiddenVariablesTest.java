@@ -2,6 +2,7 @@ package dev.quorate.toolkit.driver;
 
 import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
 import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.printed;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -140,6 +141,7 @@ class HiddenVariablesTest {
             private final List<Integer> done = new ArrayList<>();
             private final int[] queue = new int[2];
             private int tail;
+            boolean isDamaged;
 
             synchronized boolean isNew(int job) {
                 return submitted.add(job);
@@ -151,19 +153,30 @@ class HiddenVariablesTest {
                 }
             }
 
-            /** Does not look at its argument, so a wrong guess of the order fails, too. */
+            /** A wrong guess of the order fails, too, each time with another text. */
             synchronized void run(int job) {
                 done.add(queue[done.size()]);
+                if (!done.contains(job)) {
+                    isDamaged = true;
+                    throw new IllegalStateException("another job was first in " + this);
+                }
             }
 
             synchronized State state() {
                 return new State(Set.copyOf(submitted), List.copyOf(done));
             }
         }
-        class Locked extends Jobs {
+        class Locked extends Jobs implements AutoCloseable {
             @Override
             synchronized void submit(int job) {
                 super.submit(job);
+            }
+
+            @Override
+            public void close() {
+                if (isDamaged) {
+                    throw new IllegalStateException();
+                }
             }
         }
         Spec spec = spec(folder, """
@@ -175,7 +188,7 @@ class HiddenVariablesTest {
                 Run(j) == done' = Append(done, j) /\\ queue' = Tail(queue) /\\ submitted' = submitted
                 Next == (\\E j \\in 1..2 : Submit(j)) \\/ \\E j \\in {queue[i] : i \\in {1} \\cap DOMAIN queue} : Run(j)
                 """).underThreads();
-        spec.isFollowedBy(Locked::new);
+        assertHas("undecided: ", printed(spec, Locked::new));
         assertHas("when two threads call it", failure(spec, Jobs::new));
     }
 
