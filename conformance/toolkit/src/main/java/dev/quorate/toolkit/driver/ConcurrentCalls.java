@@ -179,9 +179,9 @@ final class ConcurrentCalls {
         return covered()
                 + (undecided.isEmpty()
                         ? ""
-                        : "\n    undecided: %,d, after which a step fails as it does with an impossible argument"
+                        : "\n    undecided: %,d, after which a step fails whose argument may be impossible"
                                 .formatted(undecided.size()))
-                + (patience.isOver() ? "\n    not finished in time: disabled actions after the threads" : "")
+                + (patience.isOverForSome() ? "\n    not finished in time: disabled actions after the threads" : "")
                 + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
     }
 

@@ -1,16 +1,21 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,13 +59,28 @@ final class Contest {
      */
     record Made(Event event, Reply reply, int after) {}
 
-    /** The time that all races have left for later steps that may be disabled. A method may wait a while there. */
+    /** Limits the time that each method takes, in all races, for later steps that may be disabled. It may wait there. */
     static final class Patience {
-        private Duration left = Duration.ofSeconds(10);
+        private static final long NANOS = Duration.ofSeconds(10).toNanos();
 
-        boolean isOver() {
-            return left.isNegative();
+        private final Map<Method, Long> spent = new HashMap<>();
+
+        private boolean isOver(Method method) {
+            return spent.getOrDefault(method, 0L) > NANOS;
         }
+
+        boolean isOverForSome() {
+            return spent.keySet().stream().anyMatch(this::isOver);
+        }
+    }
+
+    /** What one thread makes of the calls and the steps that have failed. */
+    private enum Alone {
+        /** It fails in the same way, with an argument that may be impossible. */
+        EXPLAINS,
+        DOES_NOT_EXPLAIN,
+        /** The calls lead to another state, as when the threads have both passed a soft limit. */
+        CANNOT_TRY
     }
 
     Contest(Run.Setting setting, Race race, List<Event> afterwards, Patience patience) {
@@ -179,7 +199,11 @@ final class Contest {
             return Optional.empty();
         } catch (Divergence e) {
             List<Event> steps = Shrinker.events(e).subList(before, e.events().size());
-            if (orders(race.one(), race.other()).stream().noneMatch(order -> excuses(order, ends, steps, e))) {
+            Set<Alone> alone = orders(race.one(), race.other()).stream()
+                    .map(order -> alone(order, ends, steps, e))
+                    .collect(Collectors.toSet());
+            boolean isGuess = e.events().stream().skip(before).anyMatch(Done::isGuess);
+            if (!alone.contains(Alone.EXPLAINS) && !(isGuess && alone.equals(Set.of(Alone.CANNOT_TRY)))) {
                 return Optional.of(e);
             }
             hasExcused = true;
@@ -194,12 +218,12 @@ final class Contest {
     }
 
     /**
-     * Whether one thread causes the same failure, with an argument that may be impossible. After a race we may not
-     * know which are possible: either of two jobs may be the first in a queue.
+     * Repeats a failure from one thread. After a race we may not know which arguments are possible: either of two jobs
+     * may be the first in a queue.
      *
      * @param ends the states in which the spec may be after the threads
      */
-    private boolean excuses(List<Event> order, Set<State> ends, List<Event> steps, Divergence seen) {
+    private Alone alone(List<Event> order, Set<State> ends, List<Event> steps, Divergence seen) {
         boolean isPossible = !impossible.contains(order);
         int length = -1;
         try (Run run = new Run(setting, race.place().initial())) {
@@ -211,15 +235,20 @@ final class Contest {
                 isPossible &= moves.isSurelyPossible(run.position(), step);
                 run.step(step);
             }
-            return false;
+            return Alone.DOES_NOT_EXPLAIN;
         } catch (Divergence e) {
-            return !isPossible && e.events().size() == length && e.isSameAs(seen);
+            if (length < 0) {
+                return Alone.CANNOT_TRY;
+            }
+            boolean isSame = e.events().size() == length && e.isSameAs(seen);
+            return isSame && !isPossible ? Alone.EXPLAINS : Alone.DOES_NOT_EXPLAIN;
         }
     }
 
     private void takeAny(Run run, List<Event> events) {
         List<Event> allowed = events.stream()
-                .filter(event -> !moves.isAlwaysKeptOut(event) && (!patience.isOver() || run.isExpected(event)))
+                .filter(event ->
+                        !moves.isAlwaysKeptOut(event) && (!patience.isOver(event.method()) || run.isExpected(event)))
                 .toList();
         if (allowed.isEmpty()) {
             return;
@@ -231,7 +260,7 @@ final class Contest {
             run.step(event);
         } finally {
             if (mayWait) {
-                patience.left = patience.left.minusNanos(System.nanoTime() - began);
+                patience.spent.merge(event.method(), System.nanoTime() - began, Long::sum);
             }
         }
     }

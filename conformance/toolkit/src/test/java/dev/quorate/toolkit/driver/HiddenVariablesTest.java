@@ -179,6 +179,17 @@ class HiddenVariablesTest {
                 }
             }
         }
+        class Limited extends Locked {
+            /** Only two threads can both get in. */
+            @Override
+            @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+            void submit(int job) {
+                State state = state();
+                if (state.submitted().size() == state.done().size()) {
+                    super.submit(job);
+                }
+            }
+        }
         Spec spec = spec(folder, """
                 LOCAL INSTANCE Sequences
                 VARIABLES submitted, queue, done
@@ -189,6 +200,7 @@ class HiddenVariablesTest {
                 Next == (\\E j \\in 1..2 : Submit(j)) \\/ \\E j \\in {queue[i] : i \\in {1} \\cap DOMAIN queue} : Run(j)
                 """).underThreads();
         assertHas("undecided: ", printed(spec, Locked::new));
+        assertHas("undecided: ", printed(spec.asRefinement(), Limited::new));
         assertHas("when two threads call it", failure(spec, Jobs::new));
     }
 
