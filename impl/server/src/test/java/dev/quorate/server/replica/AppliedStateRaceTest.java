@@ -22,6 +22,9 @@ import org.junit.jupiter.api.condition.JRE;
  * One thread applies commands while another reads the state. The reader always sees a consistent state, and never an
  * older one than before. Checked with Lincheck's model checker.
  *
+ * <p>Lincheck gives each interleaving 30 s, and spends about 6 s of the first one on instrumenting etcd's classes. If it
+ * says "has hung" and shows no interleaving, look at the machine's load first.
+ *
  * <p>Not covered: more than one reader, and more than two commands.
  */
 @Tag("races")
