@@ -66,7 +66,6 @@ final class ConcurrentCalls {
     private final List<Race> best;
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
-    private final Set<Race> undecided = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
     private final Contest.Patience patience = new Contest.Patience();
     private Iterator<Race> left;
@@ -84,6 +83,9 @@ final class ConcurrentCalls {
 
     /** What went wrong, without the interleaving; null as long as all is well. */
     private Failure failure;
+
+    /** The first failure after a guessed argument, or null. The search goes on for one that is certain. */
+    private BadInputException undecided;
 
     /** What went wrong while an instance was made ready for the threads, or null. */
     private Divergence beforeThreads;
@@ -158,6 +160,7 @@ final class ConcurrentCalls {
      *
      * @return what was covered, in a few lines
      * @throws ConformanceError if the spec does not explain a result
+     * @throws BadInputException if the code has failed only after arguments that may have been impossible
      * @throws Divergence if the code fails even without a second thread
      */
     String check() {
@@ -176,11 +179,10 @@ final class ConcurrentCalls {
                 abandon();
             }
         }
+        if (undecided != null) {
+            throw undecided;
+        }
         return covered()
-                + (undecided.isEmpty()
-                        ? ""
-                        : "\n    undecided: %,d, after which a step fails whose argument may be impossible"
-                                .formatted(undecided.size()))
                 + (patience.isOverForSome() ? "\n    not finished in time: disabled actions after the threads" : "")
                 + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
     }
@@ -339,18 +341,34 @@ final class ConcurrentCalls {
         List<Made> one = made(race.one(), results.get(0), 1);
         List<Made> other = made(race.other(), results.get(1), 0);
         Optional<Divergence> wrong = contest.judge(run, one, other);
-        if (contest.hasExcused()) {
-            undecided.add(race);
+        if (wrong.isEmpty()) {
+            return true;
         }
-        if (wrong.isPresent()) {
-            List<Done> events = wrong.get().events();
-            afterFailure = events.stream().skip(before.size()).map(Done::event).toList();
-            failure = story(wrong.get().getMessage(), events.subList(before.size(), events.size()))
-                    .differs(wrong.get().differences());
-            // Its close() may throw, too. That must not end Lincheck's replay of the interleaving.
-            abandon();
+        // Its close() may throw, too. That must not end Lincheck's replay of the interleaving.
+        abandon();
+        return !isBlamed(wrong.get());
+    }
+
+    private boolean isBlamed(Divergence wrong) {
+        List<Done> steps = wrong.events().subList(before.size(), wrong.events().size());
+        Contest.Blame blame = contest.blame(steps);
+        if (blame == Contest.Blame.CERTAIN) {
+            afterFailure = steps.stream().map(Done::event).toList();
+            failure = story(wrong.getMessage(), steps).differs(wrong.differences());
+        } else if (blame == Contest.Blame.NONE) {
+            leftOut.add(contest.race());
+        } else if (undecided == null) {
+            undecided = wrong.undecided(
+                    setting.code().name() + " is right when two threads call it",
+                    steps.stream()
+                            .filter(Done::isGuess)
+                            .findFirst()
+                            .orElseThrow()
+                            .event(),
+                    setting.code(),
+                    events(steps));
         }
-        return wrong.isEmpty();
+        return blame == Contest.Blame.CERTAIN;
     }
 
     private static List<Made> made(List<Event> events, List<ResultWithClock> results, int otherThread) {
@@ -372,15 +390,19 @@ final class ConcurrentCalls {
      * @param afterwards the events after the threads
      */
     private Failure story(String what, List<Done> afterwards) {
+        return Divergence.story(
+                title + " when two threads call it: " + what,
+                events(afterwards),
+                setting.start().describe(contest.race().place().initial()));
+    }
+
+    private List<String> events(List<Done> afterwards) {
         Race race = contest.race();
         List<String> events = new ArrayList<>();
         before.forEach(done -> events.add(done.toString()));
         events.add(calls(race.one()) + " at the same time as " + calls(race.other()));
         afterwards.forEach(done -> events.add(done.toString()));
-        return Divergence.story(
-                title + " when two threads call it: " + what,
-                events,
-                setting.start().describe(race.place().initial()));
+        return events;
     }
 
     private static String calls(List<Event> events) {
@@ -388,6 +410,7 @@ final class ConcurrentCalls {
     }
 
     private String covered() {
+        tried.removeAll(leftOut);
         Map<Races.Kind, Long> kinds = tried.stream()
                 .collect(Collectors.groupingBy(
                         Race::kind, () -> new EnumMap<>(Races.Kind.class), Collectors.counting()));

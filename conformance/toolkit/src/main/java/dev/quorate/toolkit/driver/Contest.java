@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +41,9 @@ final class Contest {
      */
     private final Set<Event> ignored = new HashSet<>();
 
+    /** Those of them for which that was to be seen. */
+    private final Set<Event> visiblyIgnored = new HashSet<>();
+
     /**
      * Whether the calls need no unseen refusal to explain them when one thread makes them. Then two threads need none.
      */
@@ -49,8 +51,6 @@ final class Contest {
 
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
-
-    private boolean hasExcused;
 
     /**
      * A call that a thread has made.
@@ -74,13 +74,14 @@ final class Contest {
         }
     }
 
-    /** What one thread makes of the calls and the steps that have failed. */
-    private enum Alone {
-        /** It fails in the same way, with an argument that may be impossible. */
-        EXPLAINS,
-        DOES_NOT_EXPLAIN,
-        /** The calls lead to another state, as when the threads have both passed a soft limit. */
-        CANNOT_TRY
+    /** What a failure says about the code. */
+    enum Blame {
+        /** The code is wrong. */
+        CERTAIN,
+        /** Nothing is known. A step after the threads may have had an impossible argument. */
+        UNDECIDED,
+        /** Nothing. One call takes away the argument of another, and the code does not cope with that even alone. */
+        NONE
     }
 
     Contest(Run.Setting setting, Race race, List<Event> afterwards, Patience patience) {
@@ -136,8 +137,12 @@ final class Contest {
             boolean mayRefuse =
                     setting.mayRefuse() && moves.enabled(run.position()).contains(event);
             try {
-                if (run.step(event) != Run.Outcome.DONE && mayRefuse) {
+                Run.Outcome outcome = run.step(event);
+                if (outcome != Run.Outcome.DONE && mayRefuse) {
                     ignored.add(event);
+                    if (outcome != Run.Outcome.UNKNOWN) {
+                        visiblyIgnored.add(event);
+                    }
                 }
             } catch (Divergence e) {
                 if (isPossible) {
@@ -179,16 +184,10 @@ final class Contest {
      */
     Optional<Divergence> judge(Run run, List<Made> one, List<Made> other) {
         try {
-            if (setting.mayRefuse() && isTrusted) {
-                run.compare(ends(run, run.trusted(), one, other), () -> UNEXPLAINED);
-            }
-            run.resume(ends(run, run.position(), one, other), () -> UNEXPLAINED);
-        } catch (Divergence e) {
-            return Optional.of(e);
-        }
-        int before = run.events().size();
-        Set<State> ends = run.position();
-        try {
+            Set<State> ends = ends(run, run.position(), ignored, one, other);
+            boolean needsNoDoubt = setting.mayRefuse() && isTrusted;
+            Set<State> trusted = needsNoDoubt ? ends(run, run.trusted(), visiblyIgnored, one, other) : ends;
+            run.resume(ends, trusted, () -> UNEXPLAINED);
             repeat(run, afterwards);
             for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
                 takeAny(run, run.enabled());
@@ -198,50 +197,32 @@ final class Contest {
             run.close();
             return Optional.empty();
         } catch (Divergence e) {
-            List<Event> steps = Shrinker.events(e).subList(before, e.events().size());
-            Set<Alone> alone = orders(race.one(), race.other()).stream()
-                    .map(order -> alone(order, ends, steps, e))
-                    .collect(Collectors.toSet());
-            boolean isGuess = e.events().stream().skip(before).anyMatch(Done::isGuess);
-            if (!alone.contains(Alone.EXPLAINS) && !(isGuess && alone.equals(Set.of(Alone.CANNOT_TRY)))) {
-                return Optional.of(e);
-            }
-            hasExcused = true;
-            run.abandon();
-            return Optional.empty();
+            return Optional.of(e);
         }
     }
 
-    /** Whether a failure was put down to an argument. A race that fails in the same way would go unnoticed. */
-    boolean hasExcused() {
-        return hasExcused;
+    /**
+     * Says what a failure shows. After a race we may not know which arguments are possible: either of two jobs may be the
+     * first in a queue. A wrong guess cannot be told from a race, since both may fail in the very same way.
+     *
+     * @param steps the events after the threads
+     */
+    Blame blame(List<Done> steps) {
+        List<Event> events = steps.stream().map(Done::event).toList();
+        if (!events.isEmpty() && impossible.stream().anyMatch(order -> failsAlone(order, events))) {
+            return Blame.NONE;
+        }
+        return steps.stream().anyMatch(Done::isGuess) ? Blame.UNDECIDED : Blame.CERTAIN;
     }
 
-    /**
-     * Repeats a failure from one thread. After a race we may not know which arguments are possible: either of two jobs
-     * may be the first in a queue.
-     *
-     * @param ends the states in which the spec may be after the threads
-     */
-    private Alone alone(List<Event> order, Set<State> ends, List<Event> steps, Divergence seen) {
-        boolean isPossible = !impossible.contains(order);
-        int length = -1;
+    private boolean failsAlone(List<Event> order, List<Event> steps) {
         try (Run run = new Run(setting, race.place().initial())) {
             run.walkTo(race.place());
             order.forEach(run::step);
-            run.resume(ends, () -> UNEXPLAINED);
-            length = run.events().size() + steps.size();
-            for (Event step : steps) {
-                isPossible &= moves.isSurelyPossible(run.position(), step);
-                run.step(step);
-            }
-            return Alone.DOES_NOT_EXPLAIN;
+            repeat(run, steps);
+            return false;
         } catch (Divergence e) {
-            if (length < 0) {
-                return Alone.CANNOT_TRY;
-            }
-            boolean isSame = e.events().size() == length && e.isSameAs(seen);
-            return isSame && !isPossible ? Alone.EXPLAINS : Alone.DOES_NOT_EXPLAIN;
+            return true;
         }
     }
 
@@ -265,9 +246,14 @@ final class Contest {
         }
     }
 
-    private Set<State> ends(Run run, Set<State> start, List<Made> one, List<Made> other) {
+    /**
+     * The states at the end of each order of the calls that the spec explains.
+     *
+     * @param ignorable the calls that may do nothing although they are enabled
+     */
+    private Set<State> ends(Run run, Set<State> start, Set<Event> ignorable, List<Made> one, List<Made> other) {
         Set<State> ends = new LinkedHashSet<>();
-        explain(start, one, 0, other, 0, ends);
+        explain(start, ignorable, one, 0, other, 0, ends);
         if (ends.isEmpty()) {
             throw new Divergence(UNEXPLAINED, UNEXPLAINED, run);
         }
@@ -275,20 +261,27 @@ final class Contest {
     }
 
     /** Collects the states at the end of each order that goes on after {@code i} and {@code j} calls of the threads. */
-    private void explain(Set<State> position, List<Made> one, int i, List<Made> other, int j, Set<State> ends) {
+    private void explain(
+            Set<State> position,
+            Set<Event> ignorable,
+            List<Made> one,
+            int i,
+            List<Made> other,
+            int j,
+            Set<State> ends) {
         if (i == one.size() && j == other.size()) {
             ends.addAll(position);
         }
         if (i < one.size() && one.get(i).after <= j) {
-            explain(after(position, one.get(i)), one, i + 1, other, j, ends);
+            explain(after(position, ignorable, one.get(i)), ignorable, one, i + 1, other, j, ends);
         }
         if (j < other.size() && other.get(j).after <= i) {
-            explain(after(position, other.get(j)), one, i, other, j + 1, ends);
+            explain(after(position, ignorable, other.get(j)), ignorable, one, i, other, j + 1, ends);
         }
     }
 
-    private Set<State> after(Set<State> position, Made call) {
-        boolean mayIgnore = ignored.contains(call.event);
+    private Set<State> after(Set<State> position, Set<Event> ignorable, Made call) {
+        boolean mayIgnore = ignorable.contains(call.event);
         Set<State> unchanged = moves.unchanged(position, call.event, call.reply, setting.mayRefuse(), mayIgnore);
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
     }

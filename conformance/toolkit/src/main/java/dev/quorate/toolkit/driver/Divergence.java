@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.harness.search.Watchdog;
 import java.io.Serial;
@@ -12,6 +13,8 @@ import java.util.Set;
 final class Divergence extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
+
+    private static final int LAST_CALLS = 10;
 
     /** Whether the same events lead to the same divergence again. */
     enum Kind {
@@ -114,17 +117,29 @@ final class Divergence extends RuntimeException {
         return failure.state(beginning);
     }
 
+    /**
+     * Tells this divergence if it may come from a wrong guess.
+     *
+     * @param question what remains open
+     * @param calls everything that was done with the code
+     */
+    BadInputException undecided(String question, Event guess, Implementation code, List<?> calls) {
+        return new BadInputException(
+                """
+                cannot tell whether %s: %s.
+                The arguments of %s may have been impossible. That depends on what state() does not show: %s.
+                Show it there, or let the method of your test refuse an impossible argument.
+                The last calls were: %s""".formatted(question, getMessage(), guess, String.join(", ", code.notCompared()), last(calls)));
+    }
+
+    /** The end of a list of calls, short enough for a message. */
+    static List<?> last(List<?> calls) {
+        return calls.subList(Math.max(0, calls.size() - LAST_CALLS), calls.size());
+    }
+
     /** Whether the same method goes wrong in the same way. */
     boolean isLike(Divergence other) {
         return symptom.equals(other.symptom);
-    }
-
-    /** Whether the values are equal, too. Of an exception only the class counts: its text may hold a time. */
-    boolean isSameAs(Divergence other) {
-        if (getCause() != null && other.getCause() != null) {
-            return getCause().getClass() == other.getCause().getClass();
-        }
-        return getMessage().equals(other.getMessage()) && differences.equals(other.differences);
     }
 
     /** Whether the same events lead to the same divergence again. */

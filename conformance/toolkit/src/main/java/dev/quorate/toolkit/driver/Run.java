@@ -269,10 +269,14 @@ final class Run implements AutoCloseable {
         position = compare(allowed, otherwise);
     }
 
-    /** The same after calls that this run has not made itself. */
-    void resume(Set<State> allowed, Supplier<String> otherwise) {
+    /**
+     * The same after calls that this run has not made itself.
+     *
+     * @param withoutDoubt those of the allowed states that need no unseen refusal. One of them must fit, too
+     */
+    void resume(Set<State> allowed, Set<State> withoutDoubt, Supplier<String> otherwise) {
         arrive(allowed, otherwise);
-        trusted = position;
+        trusted = withoutDoubt.equals(allowed) ? position : compare(withoutDoubt, otherwise);
     }
 
     /**
@@ -280,7 +284,7 @@ final class Run implements AutoCloseable {
      *
      * @throws Divergence if none fits
      */
-    Set<State> compare(Set<State> allowed, Supplier<String> otherwise) {
+    private Set<State> compare(Set<State> allowed, Supplier<String> otherwise) {
         Object state = state();
         Set<State> matching = moves.matching(allowed, state);
         if (matching.isEmpty()) {

@@ -96,8 +96,6 @@ public final class Spec {
     /** How much of the model is looked at before random steps begin. It shows which actions need a method. */
     private static final int FIRST_STATES = 1_000;
 
-    private static final int LAST_CALLS = 10;
-
     private final Path file;
     private Optional<String> model = Optional.empty();
     private List<Path> library = List.of();
@@ -181,7 +179,8 @@ public final class Spec {
 
     /**
      * Afterwards, also calls the code from two threads at once. In some order of the calls, the spec must explain their
-     * results, the state after them, and a few further steps.
+     * results, the state after them, and a few further steps. If {@code state()} leaves open which call came first, the
+     * arguments of these steps may be impossible. A failure then ends the test undecided.
      *
      * <p>The calls are pairs from the states that the code has reached. Pairs that interfere in the spec come first:
      * they disable each other, do not commute, or change the same variable. This is a test, not a check: it tries up to
@@ -468,32 +467,19 @@ public final class Spec {
                 .filter(setting.moves()::isAlwaysKeptOut)
                 .toList();
         if (!keptOut.isEmpty()) {
-            throw new BadInputException(
-                    """
+            throw new BadInputException("""
                     cannot tell whether %s: the code does not refuse %s.
                     A condition around the action rejects that in every state that was seen.
                     If a caller can pass it, the code lacks a check. If not, let the method of your test refuse it.
-                    The last calls were: %s""".formatted(title(setting, false), keptOut.get(keptOut.size() - 1), lastCalls(found)));
+                    The last calls were: %s""".formatted(
+                    title(setting, false), keptOut.get(keptOut.size() - 1), Divergence.last(Shrinker.events(found))));
         }
     }
 
     /** Nor is it blamed for an argument that may not exist after the choice that it has made unseen. */
     private void refuseGuess(Run.Setting setting, Divergence found) {
         found.events().stream().filter(Done::isGuess).findFirst().ifPresent(guess -> {
-            throw new BadInputException("""
-                    cannot tell whether %s: %s.
-                    The arguments of %s may have been impossible. That depends on what state() does not show: %s.
-                    The last calls were: %s""".formatted(
-                            title(setting, false),
-                            found.getMessage(),
-                            guess.event(),
-                            String.join(", ", setting.code().notCompared()),
-                            lastCalls(found)));
+            throw found.undecided(title(setting, false), guess.event(), setting.code(), Shrinker.events(found));
         });
-    }
-
-    private static List<Event> lastCalls(Divergence found) {
-        List<Event> events = Shrinker.events(found);
-        return events.subList(Math.max(0, events.size() - LAST_CALLS), events.size());
     }
 }

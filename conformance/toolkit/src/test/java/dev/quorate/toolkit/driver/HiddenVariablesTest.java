@@ -2,7 +2,6 @@ package dev.quorate.toolkit.driver;
 
 import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
 import static dev.quorate.toolkit.driver.SmallSpecs.failure;
-import static dev.quorate.toolkit.driver.SmallSpecs.printed;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -133,7 +133,7 @@ class HiddenVariablesTest {
     }
 
     @Test
-    void aRaceIsFoundAlthoughItsHiddenOrderDecidesTheNextArgument() {
+    void codeIsNotBlamedIfAHiddenOrderDecidesTheNextArgument() {
         class Jobs {
             record State(Set<Integer> submitted, List<Integer> done) {}
 
@@ -153,12 +153,12 @@ class HiddenVariablesTest {
                 }
             }
 
-            /** A wrong guess of the order fails, too, each time with another text. */
+            /** A wrong guess of the order fails, too. */
             synchronized void run(int job) {
                 done.add(queue[done.size()]);
                 if (!done.contains(job)) {
                     isDamaged = true;
-                    throw new IllegalStateException("another job was first in " + this);
+                    throw new IllegalStateException("another job was first");
                 }
             }
 
@@ -176,6 +176,16 @@ class HiddenVariablesTest {
             public void close() {
                 if (isDamaged) {
                     throw new IllegalStateException();
+                }
+            }
+        }
+        class Forgetful extends Locked {
+            /** Its race needs no guess, and so it counts for more than the others. */
+            @Override
+            @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+            void run(int job) {
+                if (!state().done().contains(job)) {
+                    super.run(job);
                 }
             }
         }
@@ -199,13 +209,14 @@ class HiddenVariablesTest {
                 Run(j) == done' = Append(done, j) /\\ queue' = Tail(queue) /\\ submitted' = submitted
                 Next == (\\E j \\in 1..2 : Submit(j)) \\/ \\E j \\in {queue[i] : i \\in {1} \\cap DOMAIN queue} : Run(j)
                 """).underThreads();
-        assertHas("undecided: ", printed(spec, Locked::new));
-        assertHas("undecided: ", printed(spec.asRefinement(), Limited::new));
-        assertHas("when two threads call it", failure(spec, Jobs::new));
+        assertUndecided(spec, Locked::new);
+        assertUndecided(spec.asRefinement(), Limited::new);
+        assertUndecided(spec, Jobs::new);
+        assertHas("when two threads call it: no order", failure(spec, Forgetful::new));
     }
 
     @Test
-    void aWrongGuessDoesNotExcuseAnotherFailureOfTheSameStep() {
+    void aRaceThatShowsOnlyAfterAGuessDoesNotPass() {
         class Auction {
             record State(Set<Integer> bids, List<Integer> sold) {}
 
@@ -226,7 +237,9 @@ class HiddenVariablesTest {
             }
 
             synchronized void settle(int bidder) {
-                sold = List.of(winner, price);
+                if (bidder == winner) {
+                    sold = List.of(winner, price);
+                }
             }
 
             synchronized State state() {
@@ -247,7 +260,53 @@ class HiddenVariablesTest {
                 Next == (\\E c \\in 1..2 : Bid(c)) \\/ \\E c \\in winner : Settle(c)
                 """).underThreads();
         spec.isFollowedBy(Locked::new);
-        assertHas("when two threads call it", failure(spec, Auction::new));
+        assertUndecided(spec, Auction::new);
+    }
+
+    @Test
+    void aRaceAfterWhichEveryGuessFailsDoesNotPass() {
+        class Logins {
+            record State(Set<Integer> seen, int used) {}
+
+            private final Set<Integer> seen = new HashSet<>();
+            private final Map<Integer, Integer> sessions = new HashMap<>();
+            private int used;
+
+            synchronized boolean add(int client) {
+                return seen.add(client) && sessions.put(client, client) == null;
+            }
+
+            synchronized void evict(int client) {
+                sessions.remove(client);
+            }
+
+            void login(int client) {
+                if (add(client)) {
+                    evict(3 - client);
+                }
+            }
+
+            synchronized void use(int client) {
+                used = sessions.get(client);
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(seen), used);
+            }
+        }
+        assertUndecided(spec(folder, """
+                VARIABLES seen, active, used
+                Init == seen = {} /\\ active = {} /\\ used = 0
+                Login(c) == c \\notin seen /\\ seen' = seen \\cup {c} /\\ active' = {c} /\\ used' = used
+                Use(c) == used' = c /\\ UNCHANGED <<seen, active>>
+                Next == (\\E c \\in 1..2 : Login(c)) \\/ \\E c \\in active : Use(c)
+                """).underThreads(), Logins::new);
+    }
+
+    private static void assertUndecided(Spec spec, Supplier<?> code) {
+        BadInputException undecided = assertThrows(BadInputException.class, () -> spec.isFollowedBy(code));
+        assertHas(" is right when two threads call it: ", undecided);
+        assertHas(" at the same time as ", undecided);
     }
 
     @Test
