@@ -49,6 +49,9 @@ final class Contest {
      */
     private boolean isTrusted = true;
 
+    /** What the calls answer without a second thread, where they may be disabled. See {@link Results#answer}. */
+    private final Map<Event, Set<Optional<Object>>> whereDisabled = new HashMap<>();
+
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
 
@@ -136,8 +139,14 @@ final class Contest {
             isPossible &= run.isPossible(event);
             boolean mayRefuse =
                     setting.mayRefuse() && moves.enabled(run.position()).contains(event);
+            boolean mayBeDisabled = !run.isExpected(event);
             try {
                 Run.Outcome outcome = run.step(event);
+                if (mayBeDisabled) {
+                    whereDisabled
+                            .computeIfAbsent(event, key -> new HashSet<>())
+                            .add(moves.results().answer(event, run.lastReply()));
+                }
                 if (outcome != Run.Outcome.DONE && mayRefuse) {
                     ignored.add(event);
                     if (outcome != Run.Outcome.UNKNOWN) {
@@ -283,6 +292,23 @@ final class Contest {
     private Set<State> after(Set<State> position, Set<Event> ignorable, Made call) {
         boolean mayIgnore = ignorable.contains(call.event);
         Set<State> unchanged = moves.unchanged(position, call.event, call.reply, setting.mayRefuse(), mayIgnore);
+        if (!mayBeTooLate(call)) {
+            unchanged.removeIf(state -> !moves.enabled(Set.of(state)).contains(call.event));
+        }
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
+    }
+
+    /**
+     * Whether a call has ended as it may where it is disabled. The spec allows almost any reply there, so the code's own
+     * habit counts. If {@code acquire()} throws when the lock is taken, two threads to which it returns both have the lock.
+     */
+    private boolean mayBeTooLate(Made call) {
+        Set<Optional<Object>> usual = whereDisabled.get(call.event);
+        Optional<Object> answer = moves.results().answer(call.event, call.reply);
+        return usual == null
+                || answer.isEmpty()
+                || usual.contains(answer)
+                || (call.reply.mayRefuseEnabled()
+                        && usual.stream().flatMap(Optional::stream).anyMatch(Class.class::isInstance));
     }
 }

@@ -203,6 +203,27 @@ final class Results {
         };
     }
 
+    /**
+     * What a reply tells the caller, in a form that can be compared: for an exception its class, and nothing for false or
+     * an empty result. All other results that the user does not want compared are alike.
+     */
+    Optional<Object> answer(Event event, Reply reply) {
+        Class<?> type = event.method().getReturnType();
+        boolean isVoid = type == void.class || type == Void.class;
+        if (reply.thrown() != null) {
+            return Optional.of(reply.thrown().getClass());
+        } else if (Boolean.FALSE.equals(reply.value()) || (reply.isEmpty() && !isVoid)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    meaning(event) == Meaning.VALUE ? codecs.get(event.method()).encode(reply.value()) : true);
+        } catch (IllegalArgumentException e) {
+            // A part of the result is null, so no step of the spec gives it.
+            return Optional.empty();
+        }
+    }
+
     /** The results that the user does not want compared. */
     Set<String> ignored() {
         return ignored;

@@ -35,6 +35,7 @@ final class Run implements AutoCloseable {
     /** The number of events up to each one that only an unseen refusal explains. */
     private final List<Integer> doubts = new ArrayList<>();
 
+    private Reply lastReply;
     private boolean isClosed;
 
     /**
@@ -143,6 +144,11 @@ final class Run implements AutoCloseable {
         return doubts.stream().map(length -> events.subList(0, length)).toList();
     }
 
+    /** How the last call of {@link #step} has ended. */
+    Reply lastReply() {
+        return lastReply;
+    }
+
     /** Everything that was done so far. */
     List<Done> events() {
         return events;
@@ -165,6 +171,7 @@ final class Run implements AutoCloseable {
         // Doing nothing is a refusal only if the event is surely enabled.
         boolean isExpected = isExpected(event);
         Reply reply = invoke(event, isEnabled);
+        lastReply = reply;
         Set<State> done = refusal == Refusal.ASSUMED ? Set.of() : moves.done(before, event, reply);
         Set<State> unchanged = moves.unchanged(before, event, reply, mayRefuse, mayRefuse);
         Set<State> allowed = Moves.union(done, unchanged);

@@ -319,6 +319,70 @@ class ThreadsTest {
         door.isFollowedBy(Locked::new);
     }
 
+    /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
+    abstract static class Ticket {
+        record State(boolean sold) {}
+
+        boolean sold;
+
+        boolean sell() {
+            if (sold) {
+                return false;
+            }
+            sold = true;
+            return true;
+        }
+
+        State state() {
+            return new State(sold);
+        }
+    }
+
+    @Test
+    void onlyOneThreadMayBeToldThatItHasWon() {
+        class Throwing extends Ticket {
+            void take() {
+                if (!sell()) {
+                    throw new IllegalStateException();
+                }
+            }
+        }
+        class Nothing extends Ticket {
+            Integer take() {
+                return sell() ? 7 : null;
+            }
+        }
+        class Negative extends Ticket {
+            List<Integer> take() {
+                return List.of(sell() ? 7 : -1);
+            }
+        }
+        class Crashing extends Ticket {
+            Optional<List<Integer>> take() {
+                return sold ? Optional.empty() : Optional.of(List.of(sellOrThrow()));
+            }
+
+            private int sellOrThrow() {
+                synchronized (this) {
+                    return Optional.of(7).filter(ticket -> sell()).orElseThrow();
+                }
+            }
+        }
+        class Locked extends Negative {
+            @Override
+            synchronized List<Integer> take() {
+                return super.take();
+            }
+        }
+        String ticket = "VARIABLE sold\nInit == sold = FALSE\nTake == ~sold /\\ sold' = TRUE\nNext == Take\n";
+        Spec spec = spec(folder, ticket + "TakeResult == <<7>>\n").underThreads();
+        assertHas("Take at the same time as Take", failure(spec, Throwing::new));
+        assertHas("Take at the same time as Take", failure(spec.ignoringResultOf("take"), Nothing::new));
+        assertHas("Take at the same time as Take", failure(spec, Negative::new));
+        assertHas("Take at the same time as Take", failure(spec, Crashing::new));
+        spec.isFollowedBy(Locked::new);
+    }
+
     @Test
     @Tag("full")
     void onlyARefinementMayRefuseBecauseOfAnotherThread() {
