@@ -8,6 +8,7 @@ import dev.quorate.toolkit.driver.Contest.Made;
 import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
 import java.io.Serial;
+import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -240,6 +241,10 @@ final class ConcurrentCalls {
         budget = interleavings + pass.budget;
         try {
             withTrueHashCodes(new ModelCheckingOptions())
+                    // Its handlers take locks that Lincheck does not see, so a switch in there blocks both threads.
+                    .addGuarantee(forClasses(name -> name.startsWith("java.util.logging."))
+                            .allMethods()
+                            .ignore())
                     .iterations(Integer.MAX_VALUE)
                     .invocationsPerIteration(pass.each)
                     .executionGenerator(Scenarios.class)
@@ -251,6 +256,13 @@ final class ConcurrentCalls {
         } catch (Finished e) {
             end();
         } catch (LincheckAssertionError e) {
+            if (failure == null && Interleaving.isTimeout(e.getMessage())) {
+                throw new BadInputException(
+                        ("underThreads() cannot judge %s: %s did not end in Lincheck's 30 s, but it has seen no deadlock."
+                                        + " The code may wait for a lock inside the JDK, or the machine may be too busy")
+                                .formatted(setting.code().name(), racing()),
+                        e);
+            }
             Failure story = failure == null ? story(Interleaving.title(e.getMessage()), List.of()) : failure;
             throw new ConformanceError(
                     "\n" + story + "\n\n" + String.join("\n", Interleaving.of(e.getMessage())), null);
@@ -263,6 +275,12 @@ final class ConcurrentCalls {
                         "underThreads() cannot repeat an interleaving: the code must do the same each time", e);
             }
             throw e;
+        } catch (InaccessibleObjectException e) {
+            throw new BadInputException(
+                    ("underThreads() cannot judge %s: its fields lead to an object that Lincheck may not look into, such as a"
+                                    + " Pattern. Make that field static, or start the JVM with --add-opens. %s")
+                            .formatted(setting.code().name(), e.getMessage()),
+                    e);
         } catch (Exception e) {
             if (beforeThreads == null) {
                 throw e;
@@ -397,12 +415,16 @@ final class ConcurrentCalls {
     }
 
     private List<String> events(List<Done> afterwards) {
-        Race race = contest.race();
         List<String> events = new ArrayList<>();
         before.forEach(done -> events.add(done.toString()));
-        events.add(calls(race.one()) + " at the same time as " + calls(race.other()));
+        events.add(racing());
         afterwards.forEach(done -> events.add(done.toString()));
         return events;
+    }
+
+    private String racing() {
+        return calls(contest.race().one()) + " at the same time as "
+                + calls(contest.race().other());
     }
 
     private static String calls(List<Event> events) {

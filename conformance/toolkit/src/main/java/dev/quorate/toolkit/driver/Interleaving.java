@@ -23,6 +23,11 @@ final class Interleaving {
                 .strip();
     }
 
+    /** Whether Lincheck has given up by the clock. A deadlock or an endless loop that it sees has another title. */
+    static boolean isTimeout(String message) {
+        return title(message).endsWith("see the thread dump");
+    }
+
     /** The table with a column for each thread; the whole message if there is none. */
     static List<String> of(String message) {
         int start = message.indexOf(START);

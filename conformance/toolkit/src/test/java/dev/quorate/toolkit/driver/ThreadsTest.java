@@ -10,6 +10,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.Quorate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -270,6 +275,61 @@ class ThreadsTest {
     void aDeadlockIsReportedInLinchecksWords() throws IOException {
         assertHas(
                 "when two threads call it: The execution has hung", failure(queue().underThreads(), Deadlocking::new));
+    }
+
+    private static final Logger LOG = Logger.getAnonymousLogger();
+
+    /** Writes a line, outside its own lock. */
+    static final class Logging {
+        private final UnlockedCounter counter = new UnlockedCounter();
+        private final Runnable log;
+
+        Logging(Runnable log) {
+            this.log = log;
+        }
+
+        void inc() {
+            log.run();
+            synchronized (this) {
+                counter.inc();
+            }
+        }
+
+        synchronized UnlockedCounter.State state() {
+            return counter.state();
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void codeMayLogWithTheJdk() {
+        LOG.setUseParentHandlers(false);
+        LOG.addHandler(new StreamHandler(OutputStream.nullOutputStream(), new SimpleFormatter()));
+        spec(folder, COUNTER).underThreads().isFollowedBy(() -> new Logging(() -> LOG.info("inc")));
+    }
+
+    @Test
+    void aFieldThatLincheckMayNotLookIntoIsRefused() {
+        Spec counter = spec(folder, COUNTER).underThreads();
+        Pattern word = Pattern.compile("[a-z]+");
+        assertHas(
+                "Make that field static",
+                assertThrows(
+                        BadInputException.class,
+                        () -> counter.isFollowedBy(() -> new Logging(() -> word.split("inc")))));
+    }
+
+    @Test
+    @Tag("full")
+    @SuppressWarnings("JdkObsolete") // It prints the list while it holds a lock that Lincheck does not see.
+    void codeIsNotBlamedIfLincheckLosesControl() {
+        Spec counter = spec(folder, COUNTER).underThreads();
+        Supplier<Logging> code = () -> {
+            StringBuffer text = new StringBuffer();
+            List<Integer> line = new ArrayList<>(List.of(1));
+            return new Logging(() -> text.append(line));
+        };
+        assertHas("it has seen no deadlock", assertThrows(BadInputException.class, () -> counter.isFollowedBy(code)));
     }
 
     private static final String DOOR = """
