@@ -67,8 +67,8 @@ final class Divergence extends RuntimeException {
         this.differences = differences;
     }
 
-    private Divergence(Kind kind, String what, List<Done> events, Divergence other) {
-        super(what, other.getCause(), false, false);
+    private Divergence(Kind kind, String what, List<Done> events, Throwable cause, Divergence other) {
+        super(what, cause, false, false);
         this.kind = kind;
         symptom = other.symptom;
         initial = other.initial;
@@ -150,7 +150,12 @@ final class Divergence extends RuntimeException {
     /** This divergence, for code that did not diverge when the same events were repeated. */
     Divergence notRepeated() {
         return new Divergence(
-                Kind.ONLY_ONCE, "the code is not deterministic: only once, " + getMessage(), events, this);
+                Kind.ONLY_ONCE, "the code is not deterministic: only once, " + getMessage(), events, getCause(), this);
+    }
+
+    /** This divergence, with what the last call has thrown, or null. */
+    Divergence causedBy(Throwable thrown) {
+        return new Divergence(kind, getMessage(), events, thrown, this);
     }
 
     /** This divergence, after a shorter way to the same place. */
@@ -158,7 +163,7 @@ final class Divergence extends RuntimeException {
         List<Done> shorter = new ArrayList<>();
         path.forEach(event -> shorter.add(new Done(event, true, false)));
         shorter.add(events.get(events.size() - 1));
-        return new Divergence(kind, getMessage(), List.copyOf(shorter), this);
+        return new Divergence(kind, getMessage(), List.copyOf(shorter), getCause(), this);
     }
 
     /** The initial state of the run. */

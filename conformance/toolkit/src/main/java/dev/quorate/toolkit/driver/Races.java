@@ -39,7 +39,9 @@ final class Races {
         SAME_VARIABLE("change the same variable"),
         ENABLING("one enables the other"),
         /** The code may still share something between them, such as a map. */
-        INDEPENDENT("independent");
+        INDEPENDENT("independent"),
+        /** The code may carry it out, and then undo it. */
+        DISABLED("one is disabled");
 
         private final String words;
 
@@ -95,13 +97,8 @@ final class Races {
                 add(place, kind(one, other), one, other);
             }
             for (Event event : moves.disabled(place.trusted, place.trusted)) {
-                if (one.enabledAfter.contains(event)) {
-                    add(
-                            place,
-                            Kind.ENABLING,
-                            one,
-                            new Move(event, Set.of(), Set.of(), new Effect(event.method(), Set.of())));
-                }
+                Move other = new Move(event, Set.of(), Set.of(), new Effect(event.method(), Set.of()));
+                add(place, one.enabledAfter.contains(event) ? Kind.ENABLING : Kind.DISABLED, one, other);
             }
         }
     }
@@ -144,7 +141,8 @@ final class Races {
         record Ranked(Race race, int turn) {}
         List<Ranked> ranked = new ArrayList<>();
         groups.forEach((group, races) -> {
-            boolean isConflict = group.kind != Kind.ENABLING && group.kind != Kind.INDEPENDENT;
+            boolean isConflict =
+                    !Set.of(Kind.ENABLING, Kind.INDEPENDENT, Kind.DISABLED).contains(group.kind);
             List<Race> varied = varied(races);
             for (int i = 0; i < Math.min(count, varied.size()); i++) {
                 ranked.add(new Ranked(varied.get(i), isConflict ? i : i * PREFERENCE));

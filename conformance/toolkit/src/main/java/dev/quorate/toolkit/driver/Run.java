@@ -179,14 +179,18 @@ final class Run implements AutoCloseable {
             throw wrongReply(event, reply, isEnabled);
         }
         String method = event.method().getName();
-        arrive(allowed, () -> {
-            if (!isEnabled) {
-                return method + " changes the state, but the spec does not enable it here";
-            }
-            return done.isEmpty()
-                    ? "%s %s, but changes the state".formatted(method, reply.inBrief())
-                    : method + " does not do what the spec does";
-        });
+        try {
+            arrive(allowed, () -> {
+                if (!isEnabled) {
+                    return method + " changes the state, but the spec does not enable it here";
+                }
+                return done.isEmpty()
+                        ? "%s %s, but changes the state".formatted(method, reply.inBrief())
+                        : method + " does not do what the spec does";
+            });
+        } catch (Divergence e) {
+            throw e.getCause() == null ? e.causedBy(reply.thrown()) : e;
+        }
         if (refusal == Refusal.IF_SEEN) {
             position = trusting(before, event, reply);
         }

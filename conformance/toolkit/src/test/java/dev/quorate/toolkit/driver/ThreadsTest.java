@@ -379,6 +379,35 @@ class ThreadsTest {
         door.isFollowedBy(Locked::new);
     }
 
+    @Test
+    void aDisabledCallMustNotActAndThenUndoIt() {
+        class Hasty {
+            record State(int rung) {}
+
+            private volatile boolean isOpen;
+            private int rung;
+
+            synchronized void ring() {
+                rung = isOpen ? 2 : 1;
+            }
+
+            void open() {
+                isOpen = true;
+                if (state().rung() < 2) {
+                    isOpen = false;
+                }
+            }
+
+            synchronized State state() {
+                return new State(rung);
+            }
+        }
+        Spec spec = spec(
+                folder,
+                "VARIABLE rung\nInit == rung = 0\nRing == rung' = 1\nOpen == rung = 2 /\\ rung' = 2\nNext == Ring \\/ Open\n");
+        assertHas("Ring at the same time as Open", failure(spec.underThreads(), Hasty::new));
+    }
+
     /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
     abstract static class Ticket {
         record State(boolean sold) {}
