@@ -46,8 +46,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The last option is for Spec.underThreads(). -->
-          <argLine>${surefire.jvm} -Duser.language=en -Duser.country=US -Djdk.reflect.useNativeAccessorOnly=true</argLine>
+          <!-- The last two options are for Spec.underThreads(). -->
+          <argLine>${surefire.jvm} -Duser.language=en -Duser.country=US -Djdk.reflect.useNativeAccessorOnly=true --add-opens=java.base/java.util.regex=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

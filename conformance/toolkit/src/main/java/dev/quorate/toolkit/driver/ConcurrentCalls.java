@@ -8,7 +8,6 @@ import dev.quorate.toolkit.driver.Contest.Made;
 import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
 import java.io.Serial;
-import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -21,6 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jetbrains.kotlinx.lincheck.Actor;
 import org.jetbrains.kotlinx.lincheck.CTestStructure;
@@ -58,6 +61,12 @@ final class ConcurrentCalls {
     /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
     private static final int LONGEST_LOOP = 1_000;
 
+    private static final Pattern NOT_OPEN =
+            Pattern.compile("module (\\S+) does not \"opens (\\S+)\" to unnamed module");
+
+    /** Is free when the thread of the last check has left Lincheck, which may be long after we have given up on it. */
+    private static final Semaphore LINCHECK = new Semaphore(1);
+
     /** The check that is running. Lincheck creates the objects that it uses, and passes them nothing of ours. */
     private static ConcurrentCalls current;
 
@@ -79,7 +88,10 @@ final class ConcurrentCalls {
 
     private Run run;
 
-    /** The events of that run before the threads began. */
+    /** The last run that the threads have called. */
+    private volatile Run raced;
+
+    /** The events of the current run before the threads began. */
     private List<Done> before = List.of();
 
     /** What went wrong, without the interleaving; null as long as all is well. */
@@ -171,10 +183,13 @@ final class ConcurrentCalls {
         }
         // Otherwise, it warns about each record that it cannot look into.
         System.getProperties().putIfAbsent("lincheck.logLevel", "ERROR");
+        // A new JVM warns of Lincheck's agent. If that is its first output, Surefire 3.6 fails, and so does the agent.
+        System.out.print("");
         synchronized (ConcurrentCalls.class) {
+            awaitLincheck();
             current = this;
             try {
-                setting.watch().over(() -> PASSES.forEach(this::tryRaces), Divergence::hanging);
+                setting.watch().over(this::tryRaces, this::hanging);
             } finally {
                 current = null;
                 abandon();
@@ -199,6 +214,31 @@ final class ConcurrentCalls {
                             frame.isNativeMethod() && frame.getMethodName().equals("newInstance0"));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** The threads may have left a lock behind. The run does not know their calls, so this names them. */
+    private Divergence hanging(String what, Run hung) {
+        return Divergence.hanging(hung == raced ? what + ", after " + racing() : what, hung);
+    }
+
+    /** Lincheck does one check at a time. A call that hangs in an earlier one would make this one wait for ever. */
+    private static void awaitLincheck() {
+        try {
+            if (!LINCHECK.tryAcquire(10, TimeUnit.SECONDS)) {
+                throw new BadInputException("underThreads() cannot start: a call in an earlier test still hangs");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private void tryRaces() {
+        try {
+            PASSES.forEach(this::tryRaces);
+        } finally {
+            LINCHECK.release();
         }
     }
 
@@ -256,6 +296,7 @@ final class ConcurrentCalls {
         } catch (Finished e) {
             end();
         } catch (LincheckAssertionError e) {
+            refuseIfNotOpen(e);
             if (failure == null && Interleaving.isTimeout(e.getMessage())) {
                 throw new BadInputException(
                         ("underThreads() cannot judge %s: %s did not end in Lincheck's 30 s, but it has seen no deadlock."
@@ -267,6 +308,7 @@ final class ConcurrentCalls {
             throw new ConformanceError(
                     "\n" + story + "\n\n" + String.join("\n", Interleaving.of(e.getMessage())), null);
         } catch (IllegalStateException e) {
+            refuseIfNotOpen(e);
             // To show an interleaving, Lincheck repeats it. That fails if the code is not deterministic.
             if (failure != null) {
                 throw new ConformanceError("\n" + failure, e);
@@ -275,17 +317,24 @@ final class ConcurrentCalls {
                         "underThreads() cannot repeat an interleaving: the code must do the same each time", e);
             }
             throw e;
-        } catch (InaccessibleObjectException e) {
-            throw new BadInputException(
-                    ("underThreads() cannot judge %s: its fields lead to an object that Lincheck may not look into, such as a"
-                                    + " Pattern. Make that field static, or start the JVM with --add-opens. %s")
-                            .formatted(setting.code().name(), e.getMessage()),
-                    e);
         } catch (Exception e) {
+            refuseIfNotOpen(e);
             if (beforeThreads == null) {
                 throw e;
             }
             throw new ConformanceError("\n" + story(beforeThreads.getMessage(), List.of()), beforeThreads.getCause());
+        }
+    }
+
+    /** Lincheck reads all objects that the code can reach. It fails at a lambda of the JDK, as in a {@code Pattern}. */
+    private void refuseIfNotOpen(Throwable failed) {
+        Matcher closed = NOT_OPEN.matcher(String.valueOf(failed.getMessage()));
+        if (closed.find()) {
+            throw new BadInputException(
+                    ("underThreads() must look into the objects of %s: start this JVM with --add-opens=%s/%s=ALL-UNNAMED,"
+                                    + " for example in Surefire's argLine")
+                            .formatted(setting.code().name(), closed.group(1), closed.group(2)),
+                    failed);
         }
     }
 
@@ -356,6 +405,7 @@ final class ConcurrentCalls {
         }
         tried.add(race);
         interleavings++;
+        raced = run;
         List<Made> one = made(race.one(), results.get(0), 1);
         List<Made> other = made(race.other(), results.get(1), 0);
         Optional<Divergence> wrong = contest.judge(run, one, other);

@@ -133,6 +133,7 @@ class HiddenVariablesTest {
     }
 
     @Test
+    @Tag("full")
     void codeIsNotBlamedIfAHiddenOrderDecidesTheNextArgument() {
         class Jobs {
             record State(Set<Integer> submitted, List<Integer> done) {}
@@ -179,16 +180,6 @@ class HiddenVariablesTest {
                 }
             }
         }
-        class Forgetful extends Locked {
-            /** Its race needs no guess, and so it counts for more than the others. */
-            @Override
-            @SuppressWarnings("UnsynchronizedOverridesSynchronized")
-            void run(int job) {
-                if (!state().done().contains(job)) {
-                    super.run(job);
-                }
-            }
-        }
         class Limited extends Locked {
             /** Only two threads can both get in. */
             @Override
@@ -211,8 +202,8 @@ class HiddenVariablesTest {
                 """).underThreads();
         assertUndecided(spec, Locked::new);
         assertUndecided(spec.asRefinement(), Limited::new);
-        assertUndecided(spec, Jobs::new);
-        assertHas("when two threads call it: no order", failure(spec, Forgetful::new));
+        // Some of its races are undecided, too, but one needs no guess.
+        assertHas("when two threads call it: no order", failure(spec, Jobs::new));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static dev.quorate.toolkit.driver.SmallSpecs.failure;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,6 +164,31 @@ class ModesTest {
                 Next == %s
                 """.formatted(next));
         assertEquals(8, spec.asRefinement().isFollowedBy(Connection::new).states());
+    }
+
+    @Test
+    void aRefusalThatChangesTheStateComesWithItsException() {
+        class Late {
+            record State(int x) {}
+
+            private int x;
+
+            void set() {
+                x = 1;
+                throw new IllegalStateException("the disk is full");
+            }
+
+            State state() {
+                return new State(x);
+            }
+        }
+        Spec spec = spec(folder, "VARIABLE x\nInit == x = 0\nSet == x' = 1\nNext == Set\n")
+                .asRefinement();
+        ConformanceError error = assertThrows(ConformanceError.class, () -> spec.isFollowedBy(Late::new));
+        assertHas(
+                "set throws java.lang.IllegalStateException, but changes",
+                error.getMessage().replaceAll("\\s+", " "));
+        assertEquals("the disk is full", error.getCause().getMessage());
     }
 
     /** A lone {@code Save(1)} would also fail, with a NullPointerException. */

@@ -1,10 +1,13 @@
 package dev.quorate.toolkit.driver;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.toolkit.Quorate;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,19 @@ final class SmallSpecs {
         return assertThrows(ConformanceError.class, () -> spec.isFollowedBy(code))
                 .getMessage()
                 .replaceAll("\\s+", " ");
+    }
+
+    /** What is printed if the code passes. */
+    static String printed(Spec spec, Supplier<?> code) {
+        PrintStream out = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, UTF_8));
+        try {
+            spec.isFollowedBy(code);
+        } finally {
+            System.setOut(out);
+        }
+        return printed.toString(UTF_8);
     }
 
     static void assertHas(String part, Object whole) {

@@ -2,9 +2,11 @@ package dev.quorate.toolkit.driver;
 
 import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
 import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.printed;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.Quorate;
@@ -25,14 +27,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.logging.Logger;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -277,7 +281,7 @@ class ThreadsTest {
                 "when two threads call it: The execution has hung", failure(queue().underThreads(), Deadlocking::new));
     }
 
-    private static final Logger LOG = Logger.getAnonymousLogger();
+    private static final Predicate<String> IS_WORD = Predicate.not(String::isBlank);
 
     /** Writes a line, outside its own lock. */
     static final class Logging {
@@ -303,20 +307,23 @@ class ThreadsTest {
     @Test
     @Tag("full")
     void codeMayLogWithTheJdk() {
-        LOG.setUseParentHandlers(false);
-        LOG.addHandler(new StreamHandler(OutputStream.nullOutputStream(), new SimpleFormatter()));
-        spec(folder, COUNTER).underThreads().isFollowedBy(() -> new Logging(() -> LOG.info("inc")));
+        spec(folder, COUNTER).underThreads().isFollowedBy(() -> {
+            StreamHandler handler = new StreamHandler(OutputStream.nullOutputStream(), new SimpleFormatter());
+            return new Logging(() -> handler.publish(new LogRecord(Level.INFO, "inc")));
+        });
     }
 
     @Test
-    void aFieldThatLincheckMayNotLookIntoIsRefused() {
+    void anObjectThatLincheckMayNotLookIntoIsRefusedWithAdvice() {
         Spec counter = spec(folder, COUNTER).underThreads();
-        Pattern word = Pattern.compile("[a-z]+");
-        assertHas(
-                "Make that field static",
-                assertThrows(
-                        BadInputException.class,
-                        () -> counter.isFollowedBy(() -> new Logging(() -> word.split("inc")))));
+        Predicate<String> isWord = IS_WORD;
+        Runnable inAField = () -> assertTrue(isWord.test("inc"));
+        Runnable inAConstant = () -> assertTrue(IS_WORD.test("inc"));
+        for (Runnable use : List.of(inAField, inAConstant)) {
+            assertHas(
+                    "--add-opens=java.base/java.util.function=ALL-UNNAMED",
+                    assertThrows(BadInputException.class, () -> counter.isFollowedBy(() -> new Logging(use))));
+        }
     }
 
     @Test
@@ -406,6 +413,65 @@ class ThreadsTest {
                 folder,
                 "VARIABLE rung\nInit == rung = 0\nRing == rung' = 1\nOpen == rung = 2 /\\ rung' = 2\nNext == Ring \\/ Open\n");
         assertHas("Ring at the same time as Open", failure(spec.underThreads(), Hasty::new));
+    }
+
+    @Test
+    @Tag("full")
+    void aHangAfterARaceNamesTheRaceAndDoesNotBlockTheNextTest() {
+        Semaphore never = new Semaphore(0);
+        class Stuck {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final AtomicInteger inside = new AtomicInteger();
+            private volatile boolean isDamaged;
+
+            void inc() {
+                if (inside.incrementAndGet() > 1) {
+                    isDamaged = true;
+                }
+                counter.inc();
+                inside.decrementAndGet();
+            }
+
+            UnlockedCounter.State state() {
+                if (isDamaged) {
+                    never.acquireUninterruptibly();
+                }
+                return counter.state();
+            }
+        }
+        Spec counter = spec(folder, COUNTER).underThreads();
+        try {
+            assertHas(", after Inc at the same time as Inc", failure(counter, Stuck::new));
+            assertHas(
+                    "an earlier test still hangs",
+                    assertThrows(BadInputException.class, () -> counter.isFollowedBy(UnlockedCounter::new)));
+        } finally {
+            never.release();
+        }
+        assertHas("when two threads call it", failure(counter, UnlockedCounter::new));
+    }
+
+    @Test
+    @Tag("full")
+    void theReportSaysIfAMethodWaitsTooLongWhereItIsDisabled() {
+        class Waiting {
+            private final UnlockedCounter counter = new UnlockedCounter();
+
+            @SuppressWarnings("WaitNotInLoop") // Nobody will make room.
+            synchronized void inc() throws InterruptedException {
+                if (counter.x == 3) {
+                    wait(200);
+                }
+                counter.inc();
+            }
+
+            synchronized UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        assertHas(
+                "not finished in time: disabled actions",
+                printed(spec(folder, COUNTER).underThreads(), Waiting::new));
     }
 
     /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
