@@ -196,7 +196,7 @@ final class Contest {
             Set<State> ends = ends(run, run.position(), ignored, one, other);
             boolean needsNoDoubt = setting.mayRefuse() && isTrusted;
             Set<State> trusted = needsNoDoubt ? ends(run, run.trusted(), visiblyIgnored, one, other) : ends;
-            run.resume(ends, trusted, () -> UNEXPLAINED);
+            run.resume(ends, trusted, () -> unexplained(one, other));
             repeat(run, afterwards);
             for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
                 takeAny(run, run.enabled());
@@ -264,9 +264,19 @@ final class Contest {
         Set<State> ends = new LinkedHashSet<>();
         explain(start, ignorable, one, 0, other, 0, ends);
         if (ends.isEmpty()) {
-            throw new Divergence(UNEXPLAINED, UNEXPLAINED, run);
+            throw new Divergence(unexplained(one, other), UNEXPLAINED, run);
         }
         return ends;
+    }
+
+    /** The spec allows an exception where a call is disabled, so this says why one does not count as a refusal. */
+    private String unexplained(List<Made> one, List<Made> other) {
+        return Stream.concat(one.stream(), other.stream())
+                .filter(call -> call.reply.thrown() != null && !mayBeTooLate(call))
+                .findFirst()
+                .map(call -> "%s. %s %s, which is not how it refuses for one thread"
+                        .formatted(UNEXPLAINED, call.event, call.reply.inBrief()))
+                .orElse(UNEXPLAINED);
     }
 
     /** Collects the states at the end of each order that goes on after {@code i} and {@code j} calls of the threads. */

@@ -534,7 +534,7 @@ class ThreadsTest {
         assertHas("Take at the same time as Take", failure(spec, Throwing::new));
         assertHas("Take at the same time as Take", failure(spec.ignoringResultOf("take"), Nothing::new));
         assertHas("Take at the same time as Take", failure(spec, Negative::new));
-        assertHas("Take at the same time as Take", failure(spec, Crashing::new));
+        assertHas("Take throws java.util.NoSuchElementException, which is not how it", failure(spec, Crashing::new));
         spec.isFollowedBy(Locked::new);
     }
 
