@@ -56,6 +56,9 @@ final class ConcurrentCalls {
     /** A short method may be wrong in only a few states, and a long one at only a few of its instructions. */
     private static final List<Pass> PASSES = List.of(new Pass(20, 6_000), new Pass(200, 4_000));
 
+    /** There are many calls that stay disabled. A pass of their own keeps them from crowding out the others. */
+    private static final Pass OVER_DISABLED = new Pass(20, 2_000);
+
     private static final int MOST_RACES = 1_000;
 
     /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
@@ -77,6 +80,7 @@ final class ConcurrentCalls {
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
+    private final Set<String> notRaced = new TreeSet<>();
     private final Contest.Patience patience = new Contest.Patience();
     private Iterator<Race> left;
     private int interleavings;
@@ -121,7 +125,7 @@ final class ConcurrentCalls {
         this.setting = setting;
         this.title = title;
         races = new Races(setting.moves(), reached);
-        best = races.best(MOST_RACES);
+        best = races.best(MOST_RACES, kind -> kind != Races.Kind.DISABLED);
     }
 
     /** An instance of the code, as Lincheck calls it. */
@@ -199,6 +203,7 @@ final class ConcurrentCalls {
             throw undecided;
         }
         return covered()
+                + (notRaced.isEmpty() ? "" : "\n    not raced where disabled: " + String.join(", ", notRaced))
                 + (patience.isOverForSome() ? "\n    not finished in time: disabled actions after the threads" : "")
                 + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
     }
@@ -236,18 +241,41 @@ final class ConcurrentCalls {
 
     private void tryRaces() {
         try {
-            PASSES.forEach(this::tryRaces);
+            PASSES.forEach(pass -> tryRaces(best, pass));
+            tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
             LINCHECK.release();
         }
     }
 
-    private void tryRaces(Pass pass) {
+    private void tryRaces(List<Race> chosen, Pass pass) {
         try {
-            callLincheck(best, pass);
+            callLincheck(chosen, pass);
         } catch (ConformanceError e) {
-            refuseIfItFailsAlone(contest.race());
-            throw e;
+            Race race = contest.race();
+            ConformanceError alone = failureAlone(race).orElseThrow(() -> e);
+            if (race.kind() != Races.Kind.DISABLED) {
+                throw new BadInputException(
+                        ("underThreads() cannot judge %s: under Lincheck, %s fails even with one thread. Lincheck does not"
+                                        + " support code that depends on threads of its own, on the calling thread, on the"
+                                        + " clock, on static fields, on loops of over %,d rounds, or on identity hash codes,"
+                                        + " as a map with enums as keys does")
+                                .formatted(
+                                        setting.code().name(),
+                                        calls(contest.race().one()),
+                                        LONGEST_LOOP),
+                        alone);
+            }
+            // A disabled call may wait until its time is over. But under Lincheck, the clock stands still.
+            Method waiting = race.other().get(0).method();
+            notRaced.add(waiting.getName());
+            forgetFailure();
+            afterFailure = List.of();
+            tryRaces(
+                    chosen.stream()
+                            .filter(each -> !each.other().get(0).method().equals(waiting))
+                            .toList(),
+                    pass);
         }
     }
 
@@ -255,25 +283,23 @@ final class ConcurrentCalls {
      * The control: Lincheck makes the same calls from one thread. The code has passed that without Lincheck, so a
      * failure comes from what Lincheck changes, and not from a race.
      */
-    private void refuseIfItFailsAlone(Race race) {
-        abandon();
-        failure = null;
-        beforeThreads = null;
+    private Optional<ConformanceError> failureAlone(Race race) {
+        forgetFailure();
         List<Race> alone = Contest.orders(race.one(), race.other()).stream()
                 .map(order -> new Race(race.place(), race.kind(), order, List.of()))
                 .toList();
         try {
             callLincheck(alone, new Pass(1, alone.size()));
+            return Optional.empty();
         } catch (ConformanceError e) {
-            throw new BadInputException(
-                    ("underThreads() cannot judge %s: under Lincheck, %s fails even with one thread. Lincheck does not"
-                                    + " support code that depends on threads of its own, on the calling thread, on the"
-                                    + " clock, on static fields, on loops of over %,d rounds, or on identity hash codes,"
-                                    + " as a map with enums as keys does")
-                            .formatted(
-                                    setting.code().name(), calls(contest.race().one()), LONGEST_LOOP),
-                    e);
+            return Optional.of(e);
         }
+    }
+
+    private void forgetFailure() {
+        abandon();
+        failure = null;
+        beforeThreads = null;
     }
 
     private void callLincheck(List<Race> chosen, Pass pass) {
@@ -281,8 +307,8 @@ final class ConcurrentCalls {
         budget = interleavings + pass.budget;
         try {
             withTrueHashCodes(new ModelCheckingOptions())
-                    // Its handlers take locks that Lincheck does not see, so a switch in there blocks both threads.
-                    .addGuarantee(forClasses(name -> name.startsWith("java.util.logging."))
+                    // They take locks that Lincheck does not see, so a switch in there blocks both threads.
+                    .addGuarantee(forClasses(name -> name.matches("java\\.util\\.logging\\.\\w*Handler"))
                             .allMethods()
                             .ignore())
                     .iterations(Integer.MAX_VALUE)
@@ -482,7 +508,8 @@ final class ConcurrentCalls {
     }
 
     private String covered() {
-        tried.removeAll(leftOut);
+        // The control's races have one thread.
+        tried.removeIf(race -> leftOut.contains(race) || race.other().isEmpty());
         Map<Races.Kind, Long> kinds = tried.stream()
                 .collect(Collectors.groupingBy(
                         Race::kind, () -> new EnumMap<>(Races.Kind.class), Collectors.counting()));

@@ -6,6 +6,7 @@ import dev.quorate.toolkit.driver.Races.Race;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -41,7 +42,7 @@ final class Contest {
      */
     private final Set<Event> ignored = new HashSet<>();
 
-    /** Those of them for which that was to be seen. */
+    /** Those of them that the trusted states cannot have carried out. */
     private final Set<Event> visiblyIgnored = new HashSet<>();
 
     /**
@@ -51,6 +52,9 @@ final class Contest {
 
     /** What the calls answer without a second thread, where they may be disabled. See {@link Results#answer}. */
     private final Map<Event, Set<Optional<Object>>> whereDisabled = new HashMap<>();
+
+    /** The states in which one thread has made them. After another choice of the code, they may answer something else. */
+    private final Set<State> rehearsed = new HashSet<>();
 
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
@@ -140,6 +144,8 @@ final class Contest {
             boolean mayRefuse =
                     setting.mayRefuse() && moves.enabled(run.position()).contains(event);
             boolean mayBeDisabled = !run.isExpected(event);
+            Set<State> trusted = run.trusted();
+            rehearsed.addAll(run.position());
             try {
                 Run.Outcome outcome = run.step(event);
                 if (mayBeDisabled) {
@@ -149,7 +155,7 @@ final class Contest {
                 }
                 if (outcome != Run.Outcome.DONE && mayRefuse) {
                     ignored.add(event);
-                    if (outcome != Run.Outcome.UNKNOWN) {
+                    if (Collections.disjoint(moves.done(trusted, event, run.lastReply()), run.position())) {
                         visiblyIgnored.add(event);
                     }
                 }
@@ -303,7 +309,8 @@ final class Contest {
         boolean mayIgnore = ignorable.contains(call.event);
         Set<State> unchanged = moves.unchanged(position, call.event, call.reply, setting.mayRefuse(), mayIgnore);
         if (!mayBeTooLate(call)) {
-            unchanged.removeIf(state -> !moves.enabled(Set.of(state)).contains(call.event));
+            unchanged.removeIf(state ->
+                    rehearsed.contains(state) && !moves.enabled(Set.of(state)).contains(call.event));
         }
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
     }
@@ -319,6 +326,7 @@ final class Contest {
                 || answer.isEmpty()
                 || usual.contains(answer)
                 || (call.reply.mayRefuseEnabled()
-                        && usual.stream().flatMap(Optional::stream).anyMatch(Class.class::isInstance));
+                        && (setting.mayRefuse()
+                                || usual.stream().flatMap(Optional::stream).anyMatch(Class.class::isInstance)));
     }
 }

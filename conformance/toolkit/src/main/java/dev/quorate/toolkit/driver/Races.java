@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -136,13 +137,15 @@ final class Races {
         pairs++;
     }
 
-    /** The races that are most worth trying, the best first. */
-    List<Race> best(int count) {
+    /** The races of some kinds that are most worth trying, the best first. */
+    List<Race> best(int count, Predicate<Kind> isWanted) {
         record Ranked(Race race, int turn) {}
         List<Ranked> ranked = new ArrayList<>();
         groups.forEach((group, races) -> {
-            boolean isConflict =
-                    !Set.of(Kind.ENABLING, Kind.INDEPENDENT, Kind.DISABLED).contains(group.kind);
+            if (!isWanted.test(group.kind)) {
+                return;
+            }
+            boolean isConflict = group.kind != Kind.ENABLING && group.kind != Kind.INDEPENDENT;
             List<Race> varied = varied(races);
             for (int i = 0; i < Math.min(count, varied.size()); i++) {
                 ranked.add(new Ranked(varied.get(i), isConflict ? i : i * PREFERENCE));

@@ -358,6 +358,40 @@ class HiddenVariablesTest {
         spec.choosingIn("open").asRefinement("Finish").underThreads().isFollowedBy(Hoarding::new);
     }
 
+    @Test
+    @Tag("full")
+    void aRefinementMayDropUnderThreadsWhatItDropsUnseenForOne() {
+        class Lossy {
+            record State(Set<Integer> sent) {}
+
+            private final Set<Integer> buffer = new HashSet<>();
+            private final Set<Integer> sent = new HashSet<>();
+
+            synchronized void sample(int value) {
+                if (buffer.isEmpty()) {
+                    buffer.add(value);
+                }
+            }
+
+            synchronized void flush() {
+                sent.addAll(buffer);
+                buffer.clear();
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(sent));
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES buffer, sent
+                Init == buffer = {} /\\ sent = {}
+                Sample(v) == buffer' = buffer \\cup {v} /\\ sent' = sent
+                Flush == sent' = sent \\cup buffer /\\ buffer' = {}
+                Next == Flush \\/ \\E v \\in 1..2 : Sample(v)
+                """);
+        spec.asRefinement().underThreads().isFollowedBy(Lossy::new);
+    }
+
     static IntStream seeds() {
         return IntStream.range(0, 60);
     }

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -474,6 +476,61 @@ class ThreadsTest {
                 printed(spec(folder, COUNTER).underThreads(), Waiting::new));
     }
 
+    @Test
+    void aCallThatWaitsForTheClockIsNotRacedWhereItIsDisabled() {
+        class Latch {
+            record State(long left) {}
+
+            private final CountDownLatch latch = new CountDownLatch(2);
+
+            void arrive() {
+                latch.countDown();
+            }
+
+            boolean await() throws InterruptedException {
+                return latch.await(1, TimeUnit.MILLISECONDS);
+            }
+
+            State state() {
+                return new State(latch.getCount());
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLE left
+                Init == left = 2
+                Arrive == left > 0 /\\ left' = left - 1
+                Await == left = 0 /\\ left' = 0
+                Next == Arrive \\/ Await
+                """);
+        assertHas("not raced where disabled: await", printed(spec.underThreads(), Latch::new));
+    }
+
+    @Test
+    void aLoserMayReturnWhatTheWinnerHasChosen() {
+        class Sticky {
+            record State(int worker) {}
+
+            private final AtomicInteger turn = new AtomicInteger();
+            private final AtomicInteger worker = new AtomicInteger();
+
+            int assign() {
+                worker.compareAndSet(0, 1 + (turn.getAndIncrement() % 2));
+                return worker.get();
+            }
+
+            State state() {
+                return new State(worker.get());
+            }
+        }
+        spec(
+                        folder,
+                        "VARIABLE worker\nInit == worker = 0\nAssign == worker = 0 /\\ worker' \\in 1..2\nNext == Assign\n")
+                .choosingIn("assign")
+                .returning("assign", "worker")
+                .underThreads()
+                .isFollowedBy(Sticky::new);
+    }
+
     /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
     abstract static class Ticket {
         record State(boolean sold) {}
@@ -554,9 +611,13 @@ class ThreadsTest {
                 return alone(() -> super.leave(person));
             }
 
+            boolean busy() {
+                return false;
+            }
+
             private boolean alone(BooleanSupplier call) {
                 if (!isBusy.compareAndSet(false, true)) {
-                    return false;
+                    return busy();
                 }
                 boolean result = call.getAsBoolean();
                 isBusy.set(false);
@@ -566,6 +627,13 @@ class ThreadsTest {
         Spec door = spec(folder, DOOR).underThreads();
         assertHas("no order of the calls explains the result", failure(door, Impatient::new));
         door.asRefinement().isFollowedBy(Impatient::new);
+        class Throwing extends Impatient {
+            @Override
+            boolean busy() {
+                throw new IllegalStateException("busy");
+            }
+        }
+        door.asRefinement().isFollowedBy(Throwing::new);
     }
 
     /** Loses an update, but only late, and only in one of its initial states. */
