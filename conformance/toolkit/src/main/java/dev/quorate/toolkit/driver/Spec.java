@@ -182,8 +182,8 @@ public final class Spec {
      * results, the state after them, and a few further steps. If {@code state()} leaves open which call came first, the
      * arguments of these steps may be impossible. A failure then ends the test undecided.
      *
-     * <p>A call that the other thread has disabled must return false or an empty result, or end as it does for one thread
-     * where it is disabled: with the same result, or with an exception.
+     * <p>A call that the other thread has disabled must end as it does for one thread where it is disabled: with the same
+     * result, or with an exception. It may also return false or an empty result, unless that means success in the spec.
      *
      * <p>The calls are pairs from the states that the code has reached; at least one of them is enabled. Pairs that
      * interfere in the spec come first: they disable each other, do not commute, or change the same variable. This is a

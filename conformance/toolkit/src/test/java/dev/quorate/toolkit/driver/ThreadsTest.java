@@ -580,6 +580,11 @@ class ThreadsTest {
                 }
             }
         }
+        class TestAndSet extends Ticket {
+            boolean take() {
+                return !sell();
+            }
+        }
         class Locked extends Negative {
             @Override
             synchronized List<Integer> take() {
@@ -593,6 +598,8 @@ class ThreadsTest {
         assertHas("Take at the same time as Take", failure(spec, Negative::new));
         assertHas("Take throws java.util.NoSuchElementException, which is not how it", failure(spec, Crashing::new));
         spec.isFollowedBy(Locked::new);
+        Spec oldValue = spec(folder, ticket + "TakeResult == sold\n").underThreads();
+        assertHas("Take at the same time as Take", failure(oldValue, TestAndSet::new));
     }
 
     @Test
