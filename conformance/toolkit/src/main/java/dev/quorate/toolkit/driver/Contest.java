@@ -53,8 +53,8 @@ final class Contest {
     /** What the calls answer without a second thread, where they may be disabled. See {@link Results#answer}. */
     private final Map<Event, Set<Optional<Object>>> whereDisabled = new HashMap<>();
 
-    /** The states in which one thread has made them. After another choice of the code, they may answer something else. */
-    private final Set<State> rehearsed = new HashSet<>();
+    /** The states in which one thread has surely made each call. After another choice, it may answer something else. */
+    private final Map<Event, Set<State>> rehearsed = new HashMap<>();
 
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
@@ -145,7 +145,10 @@ final class Contest {
                     setting.mayRefuse() && moves.enabled(run.position()).contains(event);
             boolean mayBeDisabled = !run.isExpected(event);
             Set<State> trusted = run.trusted();
-            rehearsed.addAll(run.position());
+            Set<State> known = rehearsed.computeIfAbsent(event, key -> new HashSet<>());
+            if (run.position().size() == 1) {
+                known.addAll(run.position());
+            }
             try {
                 Run.Outcome outcome = run.step(event);
                 if (mayBeDisabled) {
@@ -309,8 +312,8 @@ final class Contest {
         boolean mayIgnore = ignorable.contains(call.event);
         Set<State> unchanged = moves.unchanged(position, call.event, call.reply, setting.mayRefuse(), mayIgnore);
         if (!mayBeTooLate(call)) {
-            unchanged.removeIf(state ->
-                    rehearsed.contains(state) && !moves.enabled(Set.of(state)).contains(call.event));
+            unchanged.removeIf(state -> rehearsed.get(call.event).contains(state)
+                    && !moves.enabled(Set.of(state)).contains(call.event));
         }
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
     }
@@ -333,6 +336,7 @@ final class Contest {
     /** Whether the spec gives this result to a call that is carried out. From {@code putIfAbsent}, null means success. */
     private boolean isResult(Made call) {
         return moves.results().meaning(call.event) == Results.Meaning.VALUE
-                && !moves.done(rehearsed, call.event, call.reply).isEmpty();
+                && !moves.done(rehearsed.get(call.event), call.event, call.reply)
+                        .isEmpty();
     }
 }

@@ -72,12 +72,15 @@ final class Races {
     private final Map<Group, List<Race>> groups = new LinkedHashMap<>();
     private int pairs;
 
+    /** They have a limit of their own. Otherwise, they would end the search before it has seen a rare action. */
+    private int disabledPairs;
+
     Races(Moves moves, List<Place> reached) {
         this.moves = moves;
         List<Place> places = new ArrayList<>(reached);
         spread(places, Comparator.comparingInt(Place::depth));
         int end = moves.evaluated() + MOST_NEW_STATES;
-        for (int i = 0; i < places.size() && pairs < MOST_PAIRS && moves.evaluated() < end; i++) {
+        for (int i = 0; i < places.size() && pairs - disabledPairs < MOST_PAIRS && moves.evaluated() < end; i++) {
             collect(places.get(i));
         }
     }
@@ -127,6 +130,12 @@ final class Races {
     }
 
     private void add(Place place, Kind kind, Move one, Move other) {
+        if (kind == Kind.DISABLED) {
+            if (disabledPairs == MOST_PAIRS) {
+                return;
+            }
+            disabledPairs++;
+        }
         long shared = one.event.call().arguments().stream()
                 .filter(other.event.call().arguments()::contains)
                 .count();
