@@ -258,8 +258,8 @@ final class ConcurrentCalls {
                 throw new BadInputException(
                         ("underThreads() cannot judge %s: under Lincheck, %s fails even with one thread. Lincheck does not"
                                         + " support code that depends on threads of its own, on the calling thread, on the"
-                                        + " clock, on static fields, on loops of over %,d rounds, or on identity hash codes,"
-                                        + " as a map with enums as keys does")
+                                        + " clock, on random numbers, on static fields, on loops of over %,d rounds, or on"
+                                        + " identity hash codes, as a map with enums as keys does")
                                 .formatted(
                                         setting.code().name(),
                                         calls(contest.race().one()),
