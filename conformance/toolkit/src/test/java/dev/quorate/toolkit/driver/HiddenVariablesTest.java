@@ -180,6 +180,16 @@ class HiddenVariablesTest {
                 }
             }
         }
+        class Twice extends Locked {
+            /** This race needs no guess, so it is told instead of the undecided ones. */
+            @Override
+            @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+            void run(int job) {
+                if (!state().done().contains(job)) {
+                    super.run(job);
+                }
+            }
+        }
         class Limited extends Locked {
             /** Only two threads can both get in. */
             @Override
@@ -202,8 +212,7 @@ class HiddenVariablesTest {
                 """).underThreads();
         assertUndecided(spec, Locked::new);
         assertUndecided(spec.asRefinement(), Limited::new);
-        // Some of its races are undecided, too, but one needs no guess.
-        assertHas("when two threads call it: no order", failure(spec, Jobs::new));
+        assertHas("when two threads call it: no order", failure(spec, Twice::new));
     }
 
     @Test
