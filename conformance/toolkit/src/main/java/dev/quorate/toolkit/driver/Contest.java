@@ -326,17 +326,10 @@ final class Contest {
         Set<Optional<Object>> usual = whereDisabled.get(call.event);
         Optional<Object> answer = moves.results().answer(call.event, call.reply);
         return usual == null
-                || (answer.isEmpty() && !isResult(call))
+                || (answer.isEmpty() && !moves.results().isResult(call.event, call.reply))
                 || usual.contains(answer)
                 || (call.reply.mayRefuseEnabled()
                         && (setting.mayRefuse()
                                 || usual.stream().flatMap(Optional::stream).anyMatch(Class.class::isInstance)));
-    }
-
-    /** Whether the spec gives this result to a call that is carried out. From {@code putIfAbsent}, null means success. */
-    private boolean isResult(Made call) {
-        return moves.results().meaning(call.event) == Results.Meaning.VALUE
-                && !moves.done(rehearsed.get(call.event), call.event, call.reply)
-                        .isEmpty();
     }
 }

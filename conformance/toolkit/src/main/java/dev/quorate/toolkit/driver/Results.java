@@ -47,6 +47,9 @@ final class Results {
     private final Set<String> ignored = new TreeSet<>();
     private final Map<Edge, Set<Value>> allowed = new HashMap<>();
 
+    /** All results that the spec has given so far. */
+    private final Map<Method, Set<Value>> known = new HashMap<>();
+
     private record Edge(State from, Event event, State to) {}
 
     /**
@@ -122,11 +125,10 @@ final class Results {
         String source = sources.get(event.method());
         Set<Value> values = allowed.computeIfAbsent(new Edge(from, event, to), edge -> new LinkedHashSet<>());
         Optional<Value> certain = value(source, taken, from, to);
-        if (certain.isPresent()) {
-            values.add(certain.get());
-            return;
-        }
-        ways.get().forEach(way -> value(source, way, from, to).ifPresent(values::add));
+        certain.ifPresentOrElse(
+                values::add,
+                () -> ways.get().forEach(way -> value(source, way, from, to).ifPresent(values::add)));
+        known.computeIfAbsent(event.method(), method -> new LinkedHashSet<>()).addAll(values);
         if (values.isEmpty()) {
             throw new BadInputException(
                     ("%s cannot give the result of %s. It must be a variable, a parameter or choice of the action, or a"
@@ -160,6 +162,12 @@ final class Results {
                     case VALUE ->
                         allowed(from, event, to).stream().anyMatch(value -> isSame(event.method(), value, reply));
                 };
+    }
+
+    /** Whether the spec gives this result in some step. From {@code get}, null means that the key is absent. */
+    boolean isResult(Event event, Reply reply) {
+        return known.getOrDefault(event.method(), Set.of()).stream()
+                .anyMatch(value -> isSame(event.method(), value, reply));
     }
 
     private boolean isSame(Method method, Value expected, Reply reply) {

@@ -531,6 +531,45 @@ class ThreadsTest {
                 .isFollowedBy(Sticky::new);
     }
 
+    @Test
+    void anAnswerThatTheSpecGivesElsewhereIsNoRefusal() {
+        class Bans {
+            record State(boolean open, Set<Integer> banned) {}
+
+            private final Set<Integer> banned = ConcurrentHashMap.newKeySet();
+            private volatile boolean isOpen = true;
+
+            Bans() {
+                banned.add(1);
+            }
+
+            boolean ask(int user) {
+                if (!isOpen) {
+                    throw new IllegalStateException();
+                }
+                return banned.contains(user);
+            }
+
+            void shut() {
+                isOpen = false;
+                banned.clear();
+            }
+
+            State state() {
+                return new State(isOpen, Set.copyOf(banned));
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES open, banned
+                Init == open = TRUE /\\ banned = {1}
+                Ask(u) == open /\\ UNCHANGED <<open, banned>>
+                AskResult(u) == u \\in banned
+                Shut == open' = FALSE /\\ banned' = {}
+                Next == Shut \\/ \\E u \\in 1..2 : Ask(u)
+                """);
+        assertHas("Ask(1)", failure(spec.underThreads(), Bans::new));
+    }
+
     /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
     abstract static class Ticket {
         record State(boolean sold) {}
