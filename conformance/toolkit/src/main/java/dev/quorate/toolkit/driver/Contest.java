@@ -156,7 +156,7 @@ final class Contest {
                             .computeIfAbsent(event, key -> new HashSet<>())
                             .add(moves.results().answer(event, run.lastReply()));
                 }
-                if (outcome != Run.Outcome.DONE && mayRefuse) {
+                if (outcome != Run.Outcome.DONE && mayRefuse && run.lastReply().thrown() == null) {
                     ignored.add(event);
                     if (Collections.disjoint(moves.done(trusted, event, run.lastReply()), run.position())) {
                         visiblyIgnored.add(event);

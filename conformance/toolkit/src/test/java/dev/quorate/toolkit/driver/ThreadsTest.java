@@ -570,6 +570,28 @@ class ThreadsTest {
         assertHas("Ask(1)", failure(spec.underThreads(), Bans::new));
     }
 
+    @Test
+    void aRefinementThatRefusesWithAnExceptionMayNotAlsoDropACall() {
+        class Mailbox {
+            record State(int x) {}
+
+            private volatile int x;
+
+            void inc() {
+                if (x == 1) {
+                    throw new IllegalStateException("full");
+                }
+                x = 1;
+            }
+
+            State state() {
+                return new State(x);
+            }
+        }
+        Spec counter = spec(folder, COUNTER).asRefinement().underThreads();
+        assertHas("Inc at the same time as Inc", failure(counter, Mailbox::new));
+    }
+
     /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
     abstract static class Ticket {
         record State(boolean sold) {}
