@@ -308,7 +308,7 @@ final class ConcurrentCalls {
         try {
             withTrueHashCodes(new ModelCheckingOptions())
                     // They take locks that Lincheck does not see, so a switch in there blocks both threads.
-                    .addGuarantee(forClasses(name -> name.matches("java\\.util\\.logging\\.\\w*(Handler|Formatter)"))
+                    .addGuarantee(forClasses(name -> name.matches("java\\.util\\.logging\\.\\w*Handler"))
                             .allMethods()
                             .ignore())
                     .iterations(Integer.MAX_VALUE)
