@@ -120,6 +120,11 @@ class CutOffServerTest {
 
         cutOff.run();
 
+        // It may forget its leader before it stops serving. A read that it accepts until then fails with another error.
+        RangeRequest read = RangeRequest.newBuilder().setKey(KEY).build();
+        assertThrows(
+                StatusRuntimeException.class,
+                () -> KVGrpc.newBlockingStub(patient).range(read));
         assertEquals(NO_LEADER, watch.end.get());
         assertEquals(NO_LEADER, lease.end.get());
         assertEquals(ServingStatus.NOT_SERVING, reports.next().getStatus());
