@@ -101,7 +101,7 @@ final class ConcurrentCalls {
     /** What went wrong, without the interleaving; null as long as all is well. */
     private Failure failure;
 
-    /** The first failure after a guessed argument, or null. The search goes on for one that is certain. */
+    /** The first execution that may be wrong, or null. The search goes on for one that is certain. */
     private BadInputException undecided;
 
     /** What went wrong while an instance was made ready for the threads, or null. */
@@ -177,7 +177,8 @@ final class ConcurrentCalls {
      *
      * @return what was covered, in a few lines
      * @throws ConformanceError if the spec does not explain a result
-     * @throws BadInputException if the code has failed only after arguments that may have been impossible
+     * @throws BadInputException if the code has failed only after arguments that may have been impossible, or if two
+     *     calls may both have won
      * @throws Divergence if the code fails even without a second thread
      */
     String check() {
@@ -436,11 +437,21 @@ final class ConcurrentCalls {
         List<Made> other = made(race.other(), results.get(1), 0);
         Optional<Divergence> wrong = contest.judge(run, one, other);
         if (wrong.isEmpty()) {
+            if (undecided == null && contest.mayHaveTwoWinners()) {
+                undecided = twoWinners();
+            }
             return true;
         }
         // Its close() may throw, too. That must not end Lincheck's replay of the interleaving.
         abandon();
         return !isBlamed(wrong.get());
+    }
+
+    private BadInputException twoWinners() {
+        return new BadInputException("""
+                cannot tell whether %s is right when two threads call it: both may have won.
+                The spec allows only one of the calls, but neither has ended as a refused call does for one thread.
+                The last calls were: %s""".formatted(setting.code().name(), Divergence.last(events(List.of()))));
     }
 
     private boolean isBlamed(Divergence wrong) {

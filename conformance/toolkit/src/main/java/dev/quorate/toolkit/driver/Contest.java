@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -59,6 +60,8 @@ final class Contest {
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
 
+    private boolean mayHaveTwoWinners;
+
     /**
      * A call that a thread has made.
      *
@@ -101,6 +104,11 @@ final class Contest {
 
     Race race() {
         return race;
+    }
+
+    /** Whether the spec has explained an execution only by a refusal that the code did not show for one thread. */
+    boolean mayHaveTwoWinners() {
+        return mayHaveTwoWinners;
     }
 
     /**
@@ -204,8 +212,16 @@ final class Contest {
         try {
             Set<State> ends = ends(run, run.position(), ignored, one, other);
             boolean needsNoDoubt = setting.mayRefuse() && isTrusted;
-            Set<State> trusted = needsNoDoubt ? ends(run, run.trusted(), visiblyIgnored, one, other) : ends;
+            Set<State> start = needsNoDoubt ? run.trusted() : run.position();
+            Set<Event> ignorable = needsNoDoubt ? visiblyIgnored : ignored;
+            Set<State> trusted = needsNoDoubt ? ends(run, start, ignorable, one, other) : ends;
             run.resume(ends, trusted, () -> unexplained(one, other));
+            if (one.size() == 1 && other.size() == 1) {
+                Set<State> usual = explain(start, (from, call) -> after(from, ignorable, call, from), one, 0, other, 0);
+                mayHaveTwoWinners |= Collections.disjoint(usual, run.trusted())
+                        && !refusesAgain(run, one.get(0))
+                        && !refusesAgain(run, other.get(0));
+            }
             repeat(run, afterwards);
             for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
                 takeAny(run, run.enabled());
@@ -217,6 +233,21 @@ final class Contest {
         } catch (Divergence e) {
             return Optional.of(e);
         }
+    }
+
+    /**
+     * Whether an unusual result is a refusal after all. It may depend on a state in which one thread has never been. But
+     * the loser of two calls has changed nothing, so we can ask it again.
+     */
+    private boolean refusesAgain(Run run, Made call) {
+        Results results = moves.results();
+        if (results.meaning(call.event) != Results.Meaning.VALUE
+                || mayBeTooLate(call)
+                || moves.enabled(run.trusted()).contains(call.event)) {
+            return false;
+        }
+        run.step(call.event);
+        return results.answer(call.event, run.lastReply()).equals(results.answer(call.event, call.reply));
     }
 
     /**
@@ -270,8 +301,8 @@ final class Contest {
      * @param ignorable the calls that may do nothing although they are enabled
      */
     private Set<State> ends(Run run, Set<State> start, Set<Event> ignorable, List<Made> one, List<Made> other) {
-        Set<State> ends = new LinkedHashSet<>();
-        explain(start, ignorable, one, 0, other, 0, ends);
+        Set<State> ends = explain(
+                start, (from, call) -> after(from, ignorable, call, rehearsed.get(call.event)), one, 0, other, 0);
         if (ends.isEmpty()) {
             throw new Divergence(unexplained(one, other), UNEXPLAINED, run);
         }
@@ -288,32 +319,38 @@ final class Contest {
                 .orElse(UNEXPLAINED);
     }
 
-    /** Collects the states at the end of each order that goes on after {@code i} and {@code j} calls of the threads. */
-    private void explain(
+    /** The states at the end of each order that goes on after {@code i} and {@code j} calls of the threads. */
+    private static Set<State> explain(
             Set<State> position,
-            Set<Event> ignorable,
+            BiFunction<Set<State>, Made, Set<State>> step,
             List<Made> one,
             int i,
             List<Made> other,
-            int j,
-            Set<State> ends) {
+            int j) {
         if (i == one.size() && j == other.size()) {
-            ends.addAll(position);
+            return position;
         }
+        Set<State> ends = new LinkedHashSet<>();
         if (i < one.size() && one.get(i).after <= j) {
-            explain(after(position, ignorable, one.get(i)), ignorable, one, i + 1, other, j, ends);
+            ends.addAll(explain(step.apply(position, one.get(i)), step, one, i + 1, other, j));
         }
         if (j < other.size() && other.get(j).after <= i) {
-            explain(after(position, ignorable, other.get(j)), ignorable, one, i, other, j + 1, ends);
+            ends.addAll(explain(step.apply(position, other.get(j)), step, one, i, other, j + 1));
         }
+        return ends;
     }
 
-    private Set<State> after(Set<State> position, Set<Event> ignorable, Made call) {
+    /**
+     * The states after a call.
+     *
+     * @param known the states in which only the usual answer counts as a refusal
+     */
+    private Set<State> after(Set<State> position, Set<Event> ignorable, Made call, Set<State> known) {
         boolean mayIgnore = ignorable.contains(call.event);
         Set<State> unchanged = moves.unchanged(position, call.event, call.reply, setting.mayRefuse(), mayIgnore);
         if (!mayBeTooLate(call)) {
-            unchanged.removeIf(state -> rehearsed.get(call.event).contains(state)
-                    && !moves.enabled(Set.of(state)).contains(call.event));
+            unchanged.removeIf(state ->
+                    known.contains(state) && !moves.enabled(Set.of(state)).contains(call.event));
         }
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
     }

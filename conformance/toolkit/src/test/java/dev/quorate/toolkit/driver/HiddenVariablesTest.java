@@ -303,6 +303,84 @@ class HiddenVariablesTest {
                 """).underThreads(), Logins::new);
     }
 
+    /** Two threads can both take it. The state afterwards is the same as if one had come too late. */
+    static class Seat {
+        record State(boolean sold) {}
+
+        private boolean sold;
+
+        void take() {
+            if (sold) {
+                throw new IllegalStateException();
+            }
+            sold = true;
+        }
+
+        boolean isSold() {
+            return sold;
+        }
+
+        State state() {
+            return new State(sold);
+        }
+    }
+
+    @Test
+    void twoWinnersDoNotPassIfAChoiceIsHidden() {
+        class Locked extends Seat {
+            @Override
+            synchronized void take() {
+                super.take();
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES sold, row
+                Init == sold = FALSE /\\ row = 0
+                Take == ~sold /\\ sold' = TRUE /\\ row' \\in 1..2
+                Next == Take
+                """).choosingIn("take").underThreads();
+        assertUndecided(spec, Seat::new);
+        spec.isFollowedBy(Locked::new);
+    }
+
+    @Test
+    void twoWinnersDoNotPassIfTheEffectOfARefinementIsHidden() {
+        class Unlocked {
+            record State(boolean shown) {}
+
+            private final Seat seat = new Seat();
+            private volatile boolean shown;
+
+            void take() {
+                seat.take();
+            }
+
+            synchronized boolean show() {
+                shown = seat.isSold();
+                return shown;
+            }
+
+            State state() {
+                return new State(shown);
+            }
+        }
+        class Locked extends Unlocked {
+            @Override
+            synchronized void take() {
+                super.take();
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES sold, shown
+                Init == sold = FALSE /\\ shown = FALSE
+                Take == ~sold /\\ sold' = TRUE /\\ shown' = shown
+                Show == sold /\\ shown' = TRUE /\\ sold' = sold
+                Next == Take \\/ Show
+                """).asRefinement().underThreads();
+        assertUndecided(spec, Unlocked::new);
+        spec.isFollowedBy(Locked::new);
+    }
+
     private static void assertUndecided(Spec spec, Supplier<?> code) {
         BadInputException undecided = assertThrows(BadInputException.class, () -> spec.isFollowedBy(code));
         assertHas(" is right when two threads call it: ", undecided);
