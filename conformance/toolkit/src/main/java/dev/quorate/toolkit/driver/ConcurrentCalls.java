@@ -12,6 +12,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.kotlinx.lincheck.Actor;
 import org.jetbrains.kotlinx.lincheck.CTestStructure;
 import org.jetbrains.kotlinx.lincheck.execution.ExecutionGenerator;
@@ -81,6 +83,8 @@ final class ConcurrentCalls {
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
     private final Set<String> notRaced = new TreeSet<>();
+    private final Set<Method> acceptingAlone = new HashSet<>();
+    private final Set<Method> acceptingInRaces = new HashSet<>();
     private final Contest.Patience patience = new Contest.Patience();
     private Iterator<Race> left;
     private int interleavings;
@@ -203,10 +207,31 @@ final class ConcurrentCalls {
         if (undecided != null) {
             throw undecided;
         }
+        refuseIfIdle();
         return covered()
                 + (notRaced.isEmpty() ? "" : "\n    not raced where disabled: " + String.join(", ", notRaced))
                 + (patience.isOverForSome() ? "\n    not finished in time: disabled actions after the threads" : "")
                 + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
+    }
+
+    /** A refinement may refuse any call. But if Lincheck makes it refuse all, the races have tested nothing. */
+    private void refuseIfIdle() {
+        Optional<String> idle = acceptingAlone.stream()
+                .filter(method -> !acceptingInRaces.contains(method))
+                .map(Method::getName)
+                .min(Comparator.naturalOrder());
+        if (setting.mayRefuse() && idle.isPresent()) {
+            throw unsupported(idle.get() + " always refuses", null);
+        }
+    }
+
+    private BadInputException unsupported(String symptom, Throwable cause) {
+        return new BadInputException(
+                ("underThreads() cannot judge %s: under Lincheck, %s. Lincheck does not support code that depends on threads"
+                                + " of its own, on the calling thread, on the clock, on random numbers, on static fields, on"
+                                + " loops of over %,d rounds, or on identity hash codes, as a map with enums as keys does")
+                        .formatted(setting.code().name(), symptom, LONGEST_LOOP),
+                cause);
     }
 
     /**
@@ -256,16 +281,7 @@ final class ConcurrentCalls {
             Race race = contest.race();
             ConformanceError alone = failureAlone(race).orElseThrow(() -> e);
             if (race.kind() != Races.Kind.DISABLED) {
-                throw new BadInputException(
-                        ("underThreads() cannot judge %s: under Lincheck, %s fails even with one thread. Lincheck does not"
-                                        + " support code that depends on threads of its own, on the calling thread, on the"
-                                        + " clock, on random numbers, on static fields, on loops of over %,d rounds, or on"
-                                        + " identity hash codes, as a map with enums as keys does")
-                                .formatted(
-                                        setting.code().name(),
-                                        calls(contest.race().one()),
-                                        LONGEST_LOOP),
-                        alone);
+                throw unsupported(calls(contest.race().one()) + " fails even with one thread", alone);
             }
             // A disabled call may wait until its time is over. But under Lincheck, the clock stands still.
             Method waiting = race.other().get(0).method();
@@ -316,7 +332,8 @@ final class ConcurrentCalls {
                     .invocationsPerIteration(pass.each)
                     .executionGenerator(Scenarios.class)
                     .verifier(Verdicts.class)
-                    .loopIterationsBeforeThreadSwitch(LONGEST_LOOP / 10)
+                    // Lincheck takes a loop that reaches this bound for a spin, and misses the races after it.
+                    .loopIterationsBeforeThreadSwitch(LONGEST_LOOP - 1)
                     .loopBound(LONGEST_LOOP)
                     .minimizeFailedScenario(false)
                     .check(Shared.class);
@@ -435,6 +452,10 @@ final class ConcurrentCalls {
         raced = run;
         List<Made> one = made(race.one(), results.get(0), 1);
         List<Made> other = made(race.other(), results.get(1), 0);
+        acceptingAlone.addAll(contest.accepting());
+        Stream.concat(one.stream(), other.stream())
+                .filter(call -> !setting.moves().results().refuses(call.event(), call.reply(), false))
+                .forEach(call -> acceptingInRaces.add(call.event().method()));
         Optional<Divergence> wrong = contest.judge(run, one, other);
         if (wrong.isEmpty()) {
             if (undecided == null && contest.mayHaveTwoWinners()) {

@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.value.Value;
 import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
 import java.lang.reflect.Method;
@@ -17,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,10 +43,13 @@ final class Contest {
     /**
      * The calls that a refinement ignores even without a second thread. Any other that has no effect is a lost update.
      */
-    private final Set<Event> ignored = new HashSet<>();
+    private final Set<Answered> ignored = new HashSet<>();
 
     /** Those of them that the trusted states cannot have carried out. */
-    private final Set<Event> visiblyIgnored = new HashSet<>();
+    private final Set<Answered> visiblyIgnored = new HashSet<>();
+
+    /** The calls that visibly change the state without a second thread. From {@code put}, null is no refusal. */
+    private final Set<Answered> effective = new HashSet<>();
 
     /**
      * Whether the calls need no unseen refusal to explain them when one thread makes them. Then two threads need none.
@@ -60,6 +65,9 @@ final class Contest {
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
 
+    /** The methods that do not always refuse without a second thread. */
+    private final Set<Method> accepting = new HashSet<>();
+
     private boolean mayHaveTwoWinners;
 
     /**
@@ -68,6 +76,9 @@ final class Contest {
      * @param after the number of calls of the other thread that had returned when this one began
      */
     record Made(Event event, Reply reply, int after) {}
+
+    /** A call with its {@linkplain Results#answer answer}. */
+    private record Answered(Event event, Optional<Object> answer) {}
 
     /** Limits the time that each method takes, in all races, for later steps that may be disabled. It may wait there. */
     static final class Patience {
@@ -104,6 +115,10 @@ final class Contest {
 
     Race race() {
         return race;
+    }
+
+    Set<Method> accepting() {
+        return accepting;
     }
 
     /** Whether the spec has explained an execution only by a refusal that the code did not show for one thread. */
@@ -159,15 +174,20 @@ final class Contest {
             }
             try {
                 Run.Outcome outcome = run.step(event);
+                Answered call = answered(event, run.lastReply());
                 if (mayBeDisabled) {
-                    whereDisabled
-                            .computeIfAbsent(event, key -> new HashSet<>())
-                            .add(moves.results().answer(event, run.lastReply()));
+                    whereDisabled.computeIfAbsent(event, key -> new HashSet<>()).add(call.answer);
                 }
-                if (outcome != Run.Outcome.DONE && mayRefuse && run.lastReply().thrown() == null) {
-                    ignored.add(event);
+                if (!moves.results().refuses(event, run.lastReply(), false)) {
+                    accepting.add(event.method());
+                }
+                if (!shown(trusted).equals(shown(run.position()))) {
+                    effective.add(call);
+                }
+                if (outcome != Run.Outcome.DONE && mayRefuse) {
+                    ignored.add(call);
                     if (Collections.disjoint(moves.done(trusted, event, run.lastReply()), run.position())) {
-                        visiblyIgnored.add(event);
+                        visiblyIgnored.add(call);
                     }
                 }
             } catch (Divergence e) {
@@ -181,6 +201,15 @@ final class Contest {
             impossible.add(order);
         }
         return true;
+    }
+
+    private Answered answered(Event event, Reply reply) {
+        return new Answered(event, moves.results().answer(event, reply));
+    }
+
+    /** The states of a position differ only in what is hidden. */
+    private Value shown(Set<State> position) {
+        return moves.shown(position.iterator().next());
     }
 
     /** The ways to merge the calls of two threads. */
@@ -213,14 +242,13 @@ final class Contest {
             Set<State> ends = ends(run, run.position(), ignored, one, other);
             boolean needsNoDoubt = setting.mayRefuse() && isTrusted;
             Set<State> start = needsNoDoubt ? run.trusted() : run.position();
-            Set<Event> ignorable = needsNoDoubt ? visiblyIgnored : ignored;
+            Set<Answered> ignorable = needsNoDoubt ? visiblyIgnored : ignored;
             Set<State> trusted = needsNoDoubt ? ends(run, start, ignorable, one, other) : ends;
             run.resume(ends, trusted, () -> unexplained(one, other));
             if (one.size() == 1 && other.size() == 1) {
-                Set<State> usual = explain(start, (from, call) -> after(from, ignorable, call, from), one, 0, other, 0);
-                mayHaveTwoWinners |= Collections.disjoint(usual, run.trusted())
-                        && !refusesAgain(run, one.get(0))
-                        && !refusesAgain(run, other.get(0));
+                BiFunction<Set<State>, Made, Set<State>> step =
+                        (from, call) -> after(from, ignorable, call, state -> hasLost(run, call, state));
+                mayHaveTwoWinners |= Collections.disjoint(explain(start, step, one, 0, other, 0), run.trusted());
             }
             repeat(run, afterwards);
             for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
@@ -236,18 +264,23 @@ final class Contest {
     }
 
     /**
-     * Whether an unusual result is a refusal after all. It may depend on a state in which one thread has never been. But
-     * the loser of two calls has changed nothing, so we can ask it again.
+     * Whether one of two calls has ended as it does in a state that disables it. Its result may depend on that state, and
+     * one thread may never have been there. But if the run is there now, we can make the call again.
      */
-    private boolean refusesAgain(Run run, Made call) {
+    private boolean hasLost(Run run, Made call, State state) {
         Results results = moves.results();
-        if (results.meaning(call.event) != Results.Meaning.VALUE
-                || mayBeTooLate(call)
-                || moves.enabled(run.trusted()).contains(call.event)) {
-            return false;
+        boolean hasResult = results.meaning(call.event) == Results.Meaning.VALUE && !call.reply.isEmpty();
+        boolean canRepeat =
+                run.trusted().contains(state) && !moves.enabled(run.trusted()).contains(call.event);
+        if (!hasResult || !canRepeat || isRehearsed(call, state)) {
+            return mayBeTooLate(call);
         }
         run.step(call.event);
         return results.answer(call.event, run.lastReply()).equals(results.answer(call.event, call.reply));
+    }
+
+    private boolean isRehearsed(Made call, State state) {
+        return rehearsed.get(call.event).contains(state);
     }
 
     /**
@@ -300,9 +333,10 @@ final class Contest {
      *
      * @param ignorable the calls that may do nothing although they are enabled
      */
-    private Set<State> ends(Run run, Set<State> start, Set<Event> ignorable, List<Made> one, List<Made> other) {
-        Set<State> ends = explain(
-                start, (from, call) -> after(from, ignorable, call, rehearsed.get(call.event)), one, 0, other, 0);
+    private Set<State> ends(Run run, Set<State> start, Set<Answered> ignorable, List<Made> one, List<Made> other) {
+        BiFunction<Set<State>, Made, Set<State>> step =
+                (from, call) -> after(from, ignorable, call, state -> !isRehearsed(call, state) || mayBeTooLate(call));
+        Set<State> ends = explain(start, step, one, 0, other, 0);
         if (ends.isEmpty()) {
             throw new Divergence(unexplained(one, other), UNEXPLAINED, run);
         }
@@ -343,15 +377,14 @@ final class Contest {
     /**
      * The states after a call.
      *
-     * @param known the states in which only the usual answer counts as a refusal
+     * @param isRefusal whether its answer counts as a refusal in a state that disables it
      */
-    private Set<State> after(Set<State> position, Set<Event> ignorable, Made call, Set<State> known) {
-        boolean mayIgnore = ignorable.contains(call.event);
-        Set<State> unchanged = moves.unchanged(position, call.event, call.reply, setting.mayRefuse(), mayIgnore);
-        if (!mayBeTooLate(call)) {
-            unchanged.removeIf(state ->
-                    known.contains(state) && !moves.enabled(Set.of(state)).contains(call.event));
-        }
+    private Set<State> after(Set<State> position, Set<Answered> ignorable, Made call, Predicate<State> isRefusal) {
+        Answered answered = answered(call.event, call.reply);
+        boolean mayRefuse = setting.mayRefuse() && (ignored.contains(answered) || !effective.contains(answered));
+        Set<State> unchanged =
+                moves.unchanged(position, call.event, call.reply, mayRefuse, ignorable.contains(answered));
+        unchanged.removeIf(state -> !moves.enabled(Set.of(state)).contains(call.event) && !isRefusal.test(state));
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
     }
 

@@ -227,8 +227,8 @@ final class Results {
             return Optional.of(
                     meaning(event) == Meaning.VALUE ? codecs.get(event.method()).encode(reply.value()) : true);
         } catch (IllegalArgumentException e) {
-            // A part of the result is null, so no step of the spec gives it.
-            return Optional.empty();
+            // A part of the result is null, so no step of the spec gives it. But the caller has got something.
+            return Optional.of(true);
         }
     }
 

@@ -184,8 +184,8 @@ public final class Spec {
      *
      * <p>A call that the other thread has disabled must end as it does for one thread where it is disabled: with the same
      * result, or with an exception. It may also return false or an empty result, unless that means success in the spec.
-     * If one thread may never have been in that state, another answer ends the test undecided, unless it is a result
-     * that the call returns again afterwards.
+     * If one thread may never have been in that state, another answer ends the test undecided. There, a result counts
+     * only if the call returns it again afterwards.
      *
      * <p>The calls are pairs from the states that the code has reached; at least one of them is enabled. Pairs that
      * interfere in the spec come first: they disable each other, do not commute, or change the same variable. This is a

@@ -506,7 +506,7 @@ class ThreadsTest {
     }
 
     @Test
-    void aLoserMayReturnWhatTheWinnerHasChosen() {
+    void aLoserMayReturnOnlyWhatTheWinnerHasChosen() {
         class Sticky {
             record State(int worker) {}
 
@@ -518,17 +518,76 @@ class ThreadsTest {
                 return worker.get();
             }
 
+            synchronized int assignAnyway() {
+                worker.set(1 + (turn.getAndIncrement() % 2));
+                return worker.get();
+            }
+
             State state() {
                 return new State(worker.get());
             }
         }
-        spec(
+        class CheckedOnce extends Sticky {
+            @Override
+            int assign() {
+                int known = state().worker();
+                return known == 0 ? assignAnyway() : known;
+            }
+        }
+        Spec spec = spec(
                         folder,
                         "VARIABLE worker\nInit == worker = 0\nAssign == worker = 0 /\\ worker' \\in 1..2\nNext == Assign\n")
                 .choosingIn("assign")
                 .returning("assign", "worker")
-                .underThreads()
-                .isFollowedBy(Sticky::new);
+                .underThreads();
+        spec.isFollowedBy(Sticky::new);
+        assertHas(
+                "both may have won", assertThrows(BadInputException.class, () -> spec.isFollowedBy(CheckedOnce::new)));
+    }
+
+    @Test
+    void aRaceAfterALongLoopIsFound() {
+        class Summing {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final int[] buckets = new int[200];
+
+            void inc() {
+                int sum = 0;
+                for (int bucket : buckets) {
+                    sum += bucket;
+                }
+                if (sum == 0) {
+                    counter.inc();
+                }
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        assertHas("Inc at the same time as Inc", failure(spec(folder, COUNTER).underThreads(), Summing::new));
+    }
+
+    @Test
+    void aRefinementThatAlwaysRefusesUnderLincheckDoesNotPass() {
+        class Timed {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final long opensAt = System.currentTimeMillis() - 60_000;
+
+            boolean inc() {
+                if (System.currentTimeMillis() < opensAt || counter.x == 3) {
+                    return false;
+                }
+                counter.inc();
+                return true;
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        Spec counter = spec(folder, COUNTER).asRefinement().underThreads();
+        assertHas("inc always refuses", assertThrows(BadInputException.class, () -> counter.isFollowedBy(Timed::new)));
     }
 
     @Test
@@ -592,6 +651,64 @@ class ThreadsTest {
         assertHas("Inc at the same time as Inc", failure(counter, Mailbox::new));
     }
 
+    @Test
+    void aResultThatMeansSuccessDoesNotLetARefinementDropACall() {
+        class Lockout {
+            record State(int failures) {}
+
+            private volatile int failures;
+
+            /** Returns whether the account is locked now. */
+            @SuppressWarnings("NonAtomicVolatileUpdate")
+            boolean fail() {
+                failures = Math.min(3, failures + 1);
+                return failures == 3;
+            }
+
+            State state() {
+                return new State(failures);
+            }
+        }
+        class Locked extends Lockout {
+            @Override
+            synchronized boolean fail() {
+                return super.fail();
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLE failures
+                Init == failures = 0
+                Fail == failures' = IF failures < 3 THEN failures + 1 ELSE 3
+                FailResult == failures' = 3
+                Next == Fail
+                """).asRefinement().underThreads();
+        assertHas("Fail at the same time as Fail", failure(spec, Lockout::new));
+        spec.isFollowedBy(Locked::new);
+    }
+
+    @Test
+    void anIgnoredResultTellsWhetherARefinementHasRefused() {
+        class Pool {
+            record State(int x) {}
+
+            private volatile int x;
+
+            Object inc() {
+                if (x == 1) {
+                    return null;
+                }
+                x = 1;
+                return "connection";
+            }
+
+            State state() {
+                return new State(x);
+            }
+        }
+        Spec counter = spec(folder, COUNTER).asRefinement().ignoringResultOf("inc");
+        assertHas("Inc at the same time as Inc", failure(counter.underThreads(), Pool::new));
+    }
+
     /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
     abstract static class Ticket {
         record State(boolean sold) {}
@@ -641,6 +758,15 @@ class ThreadsTest {
                 }
             }
         }
+        class PartlyNull extends Ticket {
+            List<Integer> take() {
+                return sold ? null : Collections.singletonList(sellOrNull());
+            }
+
+            private synchronized Integer sellOrNull() {
+                return sell() ? 7 : null;
+            }
+        }
         class TestAndSet extends Ticket {
             boolean take() {
                 return !sell();
@@ -658,6 +784,7 @@ class ThreadsTest {
         assertHas("Take at the same time as Take", failure(spec.ignoringResultOf("take"), Nothing::new));
         assertHas("Take at the same time as Take", failure(spec, Negative::new));
         assertHas("Take throws java.util.NoSuchElementException, which is not how it", failure(spec, Crashing::new));
+        assertHas("Take at the same time as Take", failure(spec, PartlyNull::new));
         spec.isFollowedBy(Locked::new);
         Spec oldValue = spec(folder, ticket + "TakeResult == sold\n").underThreads();
         assertHas("Take at the same time as Take", failure(oldValue, TestAndSet::new));
