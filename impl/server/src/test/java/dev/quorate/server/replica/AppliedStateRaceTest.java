@@ -69,7 +69,8 @@ class AppliedStateRaceTest {
                 .actorsBefore(0)
                 .actorsAfter(1)
                 .iterations(1)
-                .invocationsPerIteration(30)
+                // Applying a command takes many steps. With 30, a state that was wrong during all of them passed.
+                .invocationsPerIteration(300)
                 .minimizeFailedScenario(false)
                 // Lincheck instruments etcd's classes during the first interleaving. Beside another race test, that has
                 // taken more than the usual limit of 30 s. It finds a deadlock without the clock.
