@@ -52,19 +52,33 @@ final class ConcurrentCalls {
      *
      * @param each the most interleavings of one race. Lincheck begins with those that have the fewest switches
      * @param budget no further race begins after so many interleavings
+     * @param spin after so many rounds of a loop, the other thread runs. Lincheck misses the races after such a loop
      */
-    private record Pass(int each, int budget) {}
+    private record Pass(int each, int budget, int spin) {
+        Pass(int each, int budget) {
+            this(each, budget, LONGEST_LOOP / TURNS);
+        }
+    }
 
-    /** A short method may be wrong in only a few states, and a long one at only a few of its instructions. */
-    private static final List<Pass> PASSES = List.of(new Pass(20, 6_000), new Pass(200, 4_000));
+    /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
+    private static final int LONGEST_LOOP = 1_000;
+
+    /** A thread that spins must get several turns before that counts as a livelock. */
+    private static final int TURNS = 10;
+
+    /** A short method may be wrong in only a few states. */
+    private static final Pass OVER_STATES = new Pass(20, 6_000);
+
+    /** A long one may be wrong at only a few of its instructions. */
+    private static final Pass OVER_INSTRUCTIONS = new Pass(200, 4_000);
+
+    /** The same for code with a long loop. It is much slower, because a thread also spins while it waits for a lock. */
+    private static final Pass OVER_LONG_LOOPS = new Pass(200, 4_000, LONGEST_LOOP);
 
     /** There are many calls that stay disabled. A pass of their own keeps them from crowding out the others. */
     private static final Pass OVER_DISABLED = new Pass(20, 2_000);
 
     private static final int MOST_RACES = 1_000;
-
-    /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
-    private static final int LONGEST_LOOP = 1_000;
 
     private static final Pattern NOT_OPEN =
             Pattern.compile("module (\\S+) does not \"opens (\\S+)\" to unnamed module");
@@ -267,7 +281,8 @@ final class ConcurrentCalls {
 
     private void tryRaces() {
         try {
-            PASSES.forEach(pass -> tryRaces(best, pass));
+            tryRaces(best, OVER_STATES);
+            tryRaces(best, hasLongLoop() ? OVER_LONG_LOOPS : OVER_INSTRUCTIONS);
             tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
             LINCHECK.release();
@@ -279,7 +294,7 @@ final class ConcurrentCalls {
             callLincheck(chosen, pass);
         } catch (ConformanceError e) {
             Race race = contest.race();
-            ConformanceError alone = failureAlone(race).orElseThrow(() -> e);
+            ConformanceError alone = failureAlone(List.of(race), pass.spin).orElseThrow(() -> e);
             if (race.kind() != Races.Kind.DISABLED) {
                 throw unsupported(calls(contest.race().one()) + " fails even with one thread", alone);
             }
@@ -297,16 +312,31 @@ final class ConcurrentCalls {
     }
 
     /**
+     * Whether one of the best races has a loop that Lincheck takes for a spin. It does not tell us that. But it reports
+     * a livelock for one thread if we set that bound just as low.
+     */
+    private boolean hasLongLoop() {
+        int counted = interleavings;
+        boolean hangs = failureAlone(best.stream().limit(50).toList(), (OVER_INSTRUCTIONS.spin / TURNS) - 1)
+                .isPresent();
+        forgetFailure();
+        afterFailure = List.of();
+        interleavings = counted;
+        return hangs;
+    }
+
+    /**
      * The control: Lincheck makes the same calls from one thread. The code has passed that without Lincheck, so a
      * failure comes from what Lincheck changes, and not from a race.
      */
-    private Optional<ConformanceError> failureAlone(Race race) {
+    private Optional<ConformanceError> failureAlone(List<Race> chosen, int spin) {
         forgetFailure();
-        List<Race> alone = Contest.orders(race.one(), race.other()).stream()
-                .map(order -> new Race(race.place(), race.kind(), order, List.of()))
+        List<Race> alone = chosen.stream()
+                .flatMap(race -> Contest.orders(race.one(), race.other()).stream()
+                        .map(order -> new Race(race.place(), race.kind(), order, List.of())))
                 .toList();
         try {
-            callLincheck(alone, new Pass(1, alone.size()));
+            callLincheck(alone, new Pass(1, alone.size(), spin));
             return Optional.empty();
         } catch (ConformanceError e) {
             return Optional.of(e);
@@ -332,9 +362,8 @@ final class ConcurrentCalls {
                     .invocationsPerIteration(pass.each)
                     .executionGenerator(Scenarios.class)
                     .verifier(Verdicts.class)
-                    // Lincheck takes a loop that reaches this bound for a spin, and misses the races after it.
-                    .loopIterationsBeforeThreadSwitch(LONGEST_LOOP - 1)
-                    .loopBound(LONGEST_LOOP)
+                    .loopIterationsBeforeThreadSwitch(pass.spin)
+                    .loopBound(pass.spin * TURNS)
                     .minimizeFailedScenario(false)
                     .check(Shared.class);
         } catch (Finished e) {
@@ -454,7 +483,7 @@ final class ConcurrentCalls {
         List<Made> other = made(race.other(), results.get(1), 0);
         acceptingAlone.addAll(contest.accepting());
         Stream.concat(one.stream(), other.stream())
-                .filter(call -> !setting.moves().results().refuses(call.event(), call.reply(), false))
+                .filter(call -> contest.accepts(call.event(), call.reply()))
                 .forEach(call -> acceptingInRaces.add(call.event().method()));
         Optional<Divergence> wrong = contest.judge(run, one, other);
         if (wrong.isEmpty()) {

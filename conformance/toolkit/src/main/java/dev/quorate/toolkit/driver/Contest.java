@@ -121,6 +121,12 @@ final class Contest {
         return accepting;
     }
 
+    /** Whether a call is enabled when the race begins, and is not refused. Where it is disabled, any reply will do. */
+    boolean accepts(Event event, Reply reply) {
+        return moves.enabled(race.place().trusted).contains(event)
+                && !moves.results().refuses(event, reply, false);
+    }
+
     /** Whether the spec has explained an execution only by a refusal that the code did not show for one thread. */
     boolean mayHaveTwoWinners() {
         return mayHaveTwoWinners;
@@ -178,7 +184,7 @@ final class Contest {
                 if (mayBeDisabled) {
                     whereDisabled.computeIfAbsent(event, key -> new HashSet<>()).add(call.answer);
                 }
-                if (!moves.results().refuses(event, run.lastReply(), false)) {
+                if (accepts(event, run.lastReply())) {
                     accepting.add(event.method());
                 }
                 if (!shown(trusted).equals(shown(run.position()))) {
@@ -381,11 +387,19 @@ final class Contest {
      */
     private Set<State> after(Set<State> position, Set<Answered> ignorable, Made call, Predicate<State> isRefusal) {
         Answered answered = answered(call.event, call.reply);
-        boolean mayRefuse = setting.mayRefuse() && (ignored.contains(answered) || !effective.contains(answered));
-        Set<State> unchanged =
-                moves.unchanged(position, call.event, call.reply, mayRefuse, ignorable.contains(answered));
+        boolean meansSuccess = effective.contains(answered) && moves.results().isResult(call.event, call.reply);
+        boolean mayRefuse = setting.mayRefuse() && (ignored.contains(answered) || !meansSuccess);
+        boolean mayIgnore = ignorable.contains(answered) || (setting.mayRefuse() && saysNo(answered));
+        Set<State> unchanged = moves.unchanged(position, call.event, call.reply, mayRefuse, mayIgnore);
         unchanged.removeIf(state -> !moves.enabled(Set.of(state)).contains(call.event) && !isRefusal.test(state));
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
+    }
+
+    /** Whether a call has returned false or nothing, although it returns something whenever it has an effect. */
+    private boolean saysNo(Answered call) {
+        return call.answer.isEmpty()
+                && !effective.contains(call)
+                && effective.contains(new Answered(call.event, Optional.of(true)));
     }
 
     /**

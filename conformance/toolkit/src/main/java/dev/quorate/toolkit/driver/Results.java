@@ -228,7 +228,7 @@ final class Results {
                     meaning(event) == Meaning.VALUE ? codecs.get(event.method()).encode(reply.value()) : true);
         } catch (IllegalArgumentException e) {
             // A part of the result is null, so no step of the spec gives it. But the caller has got something.
-            return Optional.of(true);
+            return Optional.of(reply.value());
         }
     }
 

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -569,6 +570,28 @@ class ThreadsTest {
     }
 
     @Test
+    void aLoopThatRetriesIsNoLivelock() {
+        class Spinning {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final AtomicBoolean isLocked = new AtomicBoolean();
+
+            void inc() {
+                boolean isMine = false;
+                while (!isMine) {
+                    isMine = isLocked.compareAndSet(false, true);
+                }
+                counter.inc();
+                isLocked.set(false);
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        spec(folder, COUNTER).underThreads().isFollowedBy(Spinning::new);
+    }
+
+    @Test
     void aRefinementThatAlwaysRefusesUnderLincheckDoesNotPass() {
         class Timed {
             private final UnlockedCounter counter = new UnlockedCounter();
@@ -705,8 +728,22 @@ class ThreadsTest {
                 return new State(x);
             }
         }
-        Spec counter = spec(folder, COUNTER).asRefinement().ignoringResultOf("inc");
-        assertHas("Inc at the same time as Inc", failure(counter.underThreads(), Pool::new));
+        class Trying {
+            private final AtomicInteger x = new AtomicInteger();
+
+            Object inc() {
+                int seen = x.get();
+                return seen < 3 && x.compareAndSet(seen, seen + 1) ? "connection" : null;
+            }
+
+            Pool.State state() {
+                return new Pool.State(x.get());
+            }
+        }
+        Spec counter =
+                spec(folder, COUNTER).asRefinement().ignoringResultOf("inc").underThreads();
+        assertHas("Inc at the same time as Inc", failure(counter, Pool::new));
+        counter.isFollowedBy(Trying::new);
     }
 
     /** Two threads can both take the ticket. The state afterwards is the same as if one had come too late. */
@@ -760,7 +797,7 @@ class ThreadsTest {
         }
         class PartlyNull extends Ticket {
             List<Integer> take() {
-                return sold ? null : Collections.singletonList(sellOrNull());
+                return sold ? Arrays.asList(null, null) : Collections.singletonList(sellOrNull());
             }
 
             private synchronized Integer sellOrNull() {
