@@ -52,7 +52,7 @@ final class ConcurrentCalls {
      *
      * @param each the most interleavings of one race. Lincheck begins with those that have the fewest switches
      * @param budget no further race begins after so many interleavings
-     * @param spin after so many rounds of a loop, the other thread runs. Lincheck misses the races after such a loop
+     * @param spin the rounds of a loop after which the other thread runs. Lincheck misses the races after such a loop
      */
     private record Pass(int each, int budget, int spin) {
         Pass(int each, int budget) {
@@ -104,6 +104,12 @@ final class ConcurrentCalls {
     private int interleavings;
     private int budget;
     private Contest contest;
+
+    /** How often the threads have run in the current race. */
+    private int executions;
+
+    /** Whether Lincheck has taken a loop for a spin, although its thread had nothing to wait for. */
+    private boolean hasLongLoop;
 
     /** The calls of the current race, as Lincheck got them. */
     private List<List<Actor>> threads;
@@ -282,7 +288,7 @@ final class ConcurrentCalls {
     private void tryRaces() {
         try {
             tryRaces(best, OVER_STATES);
-            tryRaces(best, hasLongLoop() ? OVER_LONG_LOOPS : OVER_INSTRUCTIONS);
+            tryRaces(best, hasLongLoop ? OVER_LONG_LOOPS : OVER_INSTRUCTIONS);
             tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
             LINCHECK.release();
@@ -294,7 +300,7 @@ final class ConcurrentCalls {
             callLincheck(chosen, pass);
         } catch (ConformanceError e) {
             Race race = contest.race();
-            ConformanceError alone = failureAlone(List.of(race), pass.spin).orElseThrow(() -> e);
+            ConformanceError alone = failureAlone(race).orElseThrow(() -> e);
             if (race.kind() != Races.Kind.DISABLED) {
                 throw unsupported(calls(contest.race().one()) + " fails even with one thread", alone);
             }
@@ -312,31 +318,16 @@ final class ConcurrentCalls {
     }
 
     /**
-     * Whether one of the best races has a loop that Lincheck takes for a spin. It does not tell us that. But it reports
-     * a livelock for one thread if we set that bound just as low.
-     */
-    private boolean hasLongLoop() {
-        int counted = interleavings;
-        boolean hangs = failureAlone(best.stream().limit(50).toList(), (OVER_INSTRUCTIONS.spin / TURNS) - 1)
-                .isPresent();
-        forgetFailure();
-        afterFailure = List.of();
-        interleavings = counted;
-        return hangs;
-    }
-
-    /**
      * The control: Lincheck makes the same calls from one thread. The code has passed that without Lincheck, so a
      * failure comes from what Lincheck changes, and not from a race.
      */
-    private Optional<ConformanceError> failureAlone(List<Race> chosen, int spin) {
+    private Optional<ConformanceError> failureAlone(Race race) {
         forgetFailure();
-        List<Race> alone = chosen.stream()
-                .flatMap(race -> Contest.orders(race.one(), race.other()).stream()
-                        .map(order -> new Race(race.place(), race.kind(), order, List.of())))
+        List<Race> alone = Contest.orders(race.one(), race.other()).stream()
+                .map(order -> new Race(race.place(), race.kind(), order, List.of()))
                 .toList();
         try {
-            callLincheck(alone, new Pass(1, alone.size(), spin));
+            callLincheck(alone, new Pass(1, alone.size()));
             return Optional.empty();
         } catch (ConformanceError e) {
             return Optional.of(e);
@@ -427,6 +418,7 @@ final class ConcurrentCalls {
         while (left.hasNext() && interleavings < budget) {
             end();
             contest = new Contest(setting, left.next(), afterFailure, patience);
+            executions = 0;
             if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));
@@ -472,6 +464,8 @@ final class ConcurrentCalls {
         if (!scenario.getParallelExecution().equals(threads)) {
             throw new BadInputException("underThreads() does not work with this version of Lincheck; use 3.7");
         }
+        // At first, Lincheck lets each thread run before the other. Then only a long loop makes them overlap.
+        hasLongLoop |= ++executions <= 2 && overlap(results);
         if (!run.position().equals(race.place().position)) {
             // The code has made another choice on the way, so the calls may make no sense.
             return true;
@@ -495,6 +489,15 @@ final class ConcurrentCalls {
         // Its close() may throw, too. That must not end Lincheck's replay of the interleaving.
         abandon();
         return !isBlamed(wrong.get());
+    }
+
+    /** Whether each of two threads has begun before the other had made all its calls. */
+    private static boolean overlap(List<List<ResultWithClock>> results) {
+        List<ResultWithClock> one = results.get(0);
+        List<ResultWithClock> other = results.get(1);
+        return !other.isEmpty()
+                && one.get(0).getClockOnStart().get(1) < other.size()
+                && other.get(0).getClockOnStart().get(0) < one.size();
     }
 
     private BadInputException twoWinners() {
