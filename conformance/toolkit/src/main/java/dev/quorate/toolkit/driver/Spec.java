@@ -206,7 +206,7 @@ public final class Spec {
      * <p>To refuse, a method changes nothing. If it returns something, it must also say so: with an exception, with
      * {@code false}, or with an empty result for an action that would change the state. An exception such as {@link
      * NullPointerException}, {@link IndexOutOfBoundsException} or {@link UnsupportedOperationException} is a failure.
-     * Because of another thread, a method may only refuse if it says so.
+     * Because of another thread, a method may only refuse if it says so, and not with a result that means success.
      *
      * <p>If {@code state()} does not show the effect of a void method, a refusal may excuse a later mistake. The check
      * tries to rule that out with further calls, but a method that returns a {@code boolean} leaves no doubt.
