@@ -682,10 +682,10 @@ class ThreadsTest {
             private volatile int failures;
 
             /** Returns whether the account is locked now. */
-            @SuppressWarnings("NonAtomicVolatileUpdate")
             boolean fail() {
-                failures = Math.min(3, failures + 1);
-                return failures == 3;
+                int next = Math.min(3, failures + 1);
+                failures = next;
+                return next == 3;
             }
 
             State state() {
