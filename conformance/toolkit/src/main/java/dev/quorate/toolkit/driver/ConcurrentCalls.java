@@ -66,13 +66,19 @@ final class ConcurrentCalls {
     /** A thread that spins must get several turns before that counts as a livelock. */
     private static final int TURNS = 10;
 
+    /**
+     * The first executions of a race, in which Lincheck 3.7 chooses no switch. Its {@code ModelCheckingStrategy} draws
+     * the first thread twice with the same seed, and only then lets each thread begin.
+     */
+    private static final int SERIAL = 4;
+
     /** A short method may be wrong in only a few states. */
     private static final Pass OVER_STATES = new Pass(20, 6_000);
 
     /** A long one may be wrong at only a few of its instructions. */
     private static final Pass OVER_INSTRUCTIONS = new Pass(200, 4_000);
 
-    /** The same for code with a long loop. It is much slower, because a thread also spins while it waits for a lock. */
+    /** The same for what follows a long loop. It is much slower, because a thread that waits for a lock also spins. */
     private static final Pass OVER_LONG_LOOPS = new Pass(200, 4_000, LONGEST_LOOP);
 
     /** There are many calls that stay disabled. A pass of their own keeps them from crowding out the others. */
@@ -97,8 +103,8 @@ final class ConcurrentCalls {
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
     private final Set<String> notRaced = new TreeSet<>();
-    private final Set<Method> acceptingAlone = new HashSet<>();
-    private final Set<Method> acceptingInRaces = new HashSet<>();
+    private final Set<Contest.Accepted> acceptingAlone = new HashSet<>();
+    private final Set<Contest.Accepted> acceptingInRaces = new HashSet<>();
     private final Contest.Patience patience = new Contest.Patience();
     private Iterator<Race> left;
     private int interleavings;
@@ -127,6 +133,9 @@ final class ConcurrentCalls {
 
     /** The first execution that may be wrong, or null. The search goes on for one that is certain. */
     private BadInputException undecided;
+
+    /** What to say if Lincheck has given up on a loop, or null. Right code can do that, too. */
+    private BadInputException livelock;
 
     /** What went wrong while an instance was made ready for the threads, or null. */
     private Divergence beforeThreads;
@@ -201,8 +210,7 @@ final class ConcurrentCalls {
      *
      * @return what was covered, in a few lines
      * @throws ConformanceError if the spec does not explain a result
-     * @throws BadInputException if the code has failed only after arguments that may have been impossible, or if two
-     *     calls may both have won
+     * @throws BadInputException if it cannot tell whether the code is right, as when two calls may both have won
      * @throws Divergence if the code fails even without a second thread
      */
     String check() {
@@ -237,8 +245,8 @@ final class ConcurrentCalls {
     /** A refinement may refuse any call. But if Lincheck makes it refuse all, the races have tested nothing. */
     private void refuseIfIdle() {
         Optional<String> idle = acceptingAlone.stream()
-                .filter(method -> !acceptingInRaces.contains(method))
-                .map(Method::getName)
+                .filter(accepted -> !acceptingInRaces.contains(accepted))
+                .map(accepted -> accepted.method().getName())
                 .min(Comparator.naturalOrder());
         if (setting.mayRefuse() && idle.isPresent()) {
             throw unsupported(idle.get() + " always refuses", null);
@@ -249,7 +257,8 @@ final class ConcurrentCalls {
         return new BadInputException(
                 ("underThreads() cannot judge %s: under Lincheck, %s. Lincheck does not support code that depends on threads"
                                 + " of its own, on the calling thread, on the clock, on random numbers, on static fields, on"
-                                + " loops of over %,d rounds, or on identity hash codes, as a map with enums as keys does")
+                                + " deep recursion, on loops of %,d rounds, or on identity hash codes, as a map with enums as"
+                                + " keys does")
                         .formatted(setting.code().name(), symptom, LONGEST_LOOP),
                 cause);
     }
@@ -288,7 +297,10 @@ final class ConcurrentCalls {
     private void tryRaces() {
         try {
             tryRaces(best, OVER_STATES);
-            tryRaces(best, hasLongLoop ? OVER_LONG_LOOPS : OVER_INSTRUCTIONS);
+            tryRaces(best, OVER_INSTRUCTIONS);
+            if (hasLongLoop) {
+                tryRaces(best, OVER_LONG_LOOPS);
+            }
             tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
             LINCHECK.release();
@@ -300,7 +312,14 @@ final class ConcurrentCalls {
             callLincheck(chosen, pass);
         } catch (ConformanceError e) {
             Race race = contest.race();
-            ConformanceError alone = failureAlone(race).orElseThrow(() -> e);
+            BadInputException suspicion = livelock;
+            ConformanceError alone = failureAlone(race).orElse(null);
+            if (alone == null) {
+                if (suspicion != null) {
+                    throw suspicion;
+                }
+                throw e;
+            }
             if (race.kind() != Races.Kind.DISABLED) {
                 throw unsupported(calls(contest.race().one()) + " fails even with one thread", alone);
             }
@@ -337,6 +356,7 @@ final class ConcurrentCalls {
     private void forgetFailure() {
         abandon();
         failure = null;
+        livelock = null;
         beforeThreads = null;
     }
 
@@ -368,9 +388,12 @@ final class ConcurrentCalls {
                                 .formatted(setting.code().name(), racing()),
                         e);
             }
+            String table = String.join("\n", Interleaving.of(e.getMessage()));
+            if (failure == null && Interleaving.isLivelock(e.getMessage())) {
+                livelock = endless(pass, table);
+            }
             Failure story = failure == null ? story(Interleaving.title(e.getMessage()), List.of()) : failure;
-            throw new ConformanceError(
-                    "\n" + story + "\n\n" + String.join("\n", Interleaving.of(e.getMessage())), null);
+            throw new ConformanceError("\n" + story + "\n\n" + table, null);
         } catch (IllegalStateException e) {
             refuseIfNotOpen(e);
             // To show an interleaving, Lincheck repeats it. That fails if the code is not deterministic.
@@ -464,8 +487,8 @@ final class ConcurrentCalls {
         if (!scenario.getParallelExecution().equals(threads)) {
             throw new BadInputException("underThreads() does not work with this version of Lincheck; use 3.7");
         }
-        // At first, Lincheck lets each thread run before the other. Then only a long loop makes them overlap.
-        hasLongLoop |= ++executions <= 2 && overlap(results);
+        // Without a switch of Lincheck's choice, only a long loop or a wait makes the threads overlap.
+        hasLongLoop |= ++executions <= SERIAL && overlap(results);
         if (!run.position().equals(race.place().position)) {
             // The code has made another choice on the way, so the calls may make no sense.
             return true;
@@ -476,19 +499,20 @@ final class ConcurrentCalls {
         List<Made> one = made(race.one(), results.get(0), 1);
         List<Made> other = made(race.other(), results.get(1), 0);
         acceptingAlone.addAll(contest.accepting());
-        Stream.concat(one.stream(), other.stream())
-                .filter(call -> contest.accepts(call.event(), call.reply()))
-                .forEach(call -> acceptingInRaces.add(call.event().method()));
+        List<Made> calls = Stream.concat(one.stream(), other.stream()).toList();
+        calls.forEach(call -> acceptingInRaces.addAll(contest.accepted(call.event(), call.reply())));
         Optional<Divergence> wrong = contest.judge(run, one, other);
         if (wrong.isEmpty()) {
             if (undecided == null && contest.mayHaveTwoWinners()) {
                 undecided = twoWinners();
+            } else if (undecided == null && !contest.afterLoss().isEmpty()) {
+                undecided = lost(contest.afterLoss());
             }
             return true;
         }
         // Its close() may throw, too. That must not end Lincheck's replay of the interleaving.
         abandon();
-        return !isBlamed(wrong.get());
+        return !isBlamed(calls, wrong.get());
     }
 
     /** Whether each of two threads has begun before the other had made all its calls. */
@@ -507,14 +531,44 @@ final class ConcurrentCalls {
                 The last calls were: %s""".formatted(setting.code().name(), Divergence.last(events(List.of()))));
     }
 
-    private boolean isBlamed(Divergence wrong) {
+    private BadInputException lost(List<Done> steps) {
+        return new BadInputException("""
+                cannot tell whether %s is right when two threads call it: an update may have been lost.
+                The spec explains the later steps only by a refusal that the code has not shown. One thread needs none.
+                The last calls were: %s""".formatted(setting.code().name(), Divergence.last(events(steps))));
+    }
+
+    private BadInputException ambiguous(Divergence wrong, List<Done> steps) {
+        return new BadInputException(
+                """
+                cannot tell whether %s is right when two threads call it: %s.
+                But a call that returned false or nothing may have refused. For one thread, that result can go with a step
+                that changes only what state() leaves out. Refuse with an exception, or check without asRefinement().
+                The last calls were: %s""".formatted(setting.code().name(), wrong.getMessage(), Divergence.last(events(steps))));
+    }
+
+    private BadInputException endless(Pass pass, String interleaving) {
+        return new BadInputException("""
+                cannot tell whether %s is right when two threads call it: a call has not ended after
+                %,d rounds of a loop, or after a deep recursion.
+                That is a deadlock or a livelock, unless it waits for a thread whose loops have as many rounds together,
+                or it calls wait with a timeout, which keeps the monitor under Lincheck.
+                The last calls were: %s
+
+                %s""".formatted(
+                        setting.code().name(), pass.spin * TURNS, Divergence.last(events(List.of())), interleaving));
+    }
+
+    private boolean isBlamed(List<Made> calls, Divergence wrong) {
         List<Done> steps = wrong.events().subList(before.size(), wrong.events().size());
-        Contest.Blame blame = contest.blame(steps);
+        Contest.Blame blame = contest.blame(calls, steps);
         if (blame == Contest.Blame.CERTAIN) {
             afterFailure = steps.stream().map(Done::event).toList();
             failure = story(wrong.getMessage(), steps).differs(wrong.differences());
         } else if (blame == Contest.Blame.NONE) {
             leftOut.add(contest.race());
+        } else if (undecided == null && blame == Contest.Blame.AMBIGUOUS) {
+            undecided = ambiguous(wrong, steps);
         } else if (undecided == null) {
             undecided = wrong.undecided(
                     setting.code().name() + " is right when two threads call it",

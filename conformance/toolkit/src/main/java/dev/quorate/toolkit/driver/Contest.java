@@ -48,8 +48,11 @@ final class Contest {
     /** Those of them that the trusted states cannot have carried out. */
     private final Set<Answered> visiblyIgnored = new HashSet<>();
 
-    /** The calls that visibly change the state without a second thread. From {@code put}, null is no refusal. */
+    /** The calls that change the state without a second thread. From {@code put}, null is no refusal. */
     private final Set<Answered> effective = new HashSet<>();
+
+    /** Those of them whose change {@code state()} shows. Another may only record that the call has failed. */
+    private final Set<Answered> visiblyEffective = new HashSet<>();
 
     /**
      * Whether the calls need no unseen refusal to explain them when one thread makes them. Then two threads need none.
@@ -66,9 +69,12 @@ final class Contest {
     private final List<List<Event>> impossible = new ArrayList<>();
 
     /** The methods that do not always refuse without a second thread. */
-    private final Set<Method> accepting = new HashSet<>();
+    private final Set<Accepted> accepting = new HashSet<>();
 
     private boolean mayHaveTwoWinners;
+
+    /** The steps after the threads that have needed an unseen refusal, although they need none after one thread. */
+    private List<Done> afterLoss = List.of();
 
     /**
      * A call that a thread has made.
@@ -76,6 +82,9 @@ final class Contest {
      * @param after the number of calls of the other thread that had returned when this one began
      */
     record Made(Event event, Reply reply, int after) {}
+
+    /** A method that has not refused. An empty result proves less: its step may only record a failure. */
+    record Accepted(Method method, boolean withResult) {}
 
     /** A call with its {@linkplain Results#answer answer}. */
     private record Answered(Event event, Optional<Object> answer) {}
@@ -101,6 +110,8 @@ final class Contest {
         CERTAIN,
         /** Nothing is known. A step after the threads may have had an impossible argument. */
         UNDECIDED,
+        /** Nothing is known. A call that was taken for a success may have been a refusal. */
+        AMBIGUOUS,
         /** Nothing. One call takes away the argument of another, and the code does not cope with that even alone. */
         NONE
     }
@@ -117,19 +128,28 @@ final class Contest {
         return race;
     }
 
-    Set<Method> accepting() {
+    Set<Accepted> accepting() {
         return accepting;
     }
 
-    /** Whether a call is enabled when the race begins, and is not refused. Where it is disabled, any reply will do. */
-    boolean accepts(Event event, Reply reply) {
-        return moves.enabled(race.place().trusted).contains(event)
-                && !moves.results().refuses(event, reply, false);
+    /** What a call shows if it is enabled when the race begins. Where it is disabled, any reply will do. */
+    Set<Accepted> accepted(Event event, Reply reply) {
+        Answered call = answered(event, reply);
+        if (!moves.enabled(race.place().trusted).contains(event) || reply.thrown() != null) {
+            return Set.of();
+        } else if (call.answer.isPresent()) {
+            return Set.of(new Accepted(event.method(), true), new Accepted(event.method(), false));
+        }
+        return effective.contains(call) ? Set.of(new Accepted(event.method(), false)) : Set.of();
     }
 
     /** Whether the spec has explained an execution only by a refusal that the code did not show for one thread. */
     boolean mayHaveTwoWinners() {
         return mayHaveTwoWinners;
+    }
+
+    List<Done> afterLoss() {
+        return afterLoss;
     }
 
     /**
@@ -184,12 +204,13 @@ final class Contest {
                 if (mayBeDisabled) {
                     whereDisabled.computeIfAbsent(event, key -> new HashSet<>()).add(call.answer);
                 }
-                if (accepts(event, run.lastReply())) {
-                    accepting.add(event.method());
-                }
-                if (!shown(trusted).equals(shown(run.position()))) {
+                if (Collections.disjoint(trusted, run.trusted())) {
                     effective.add(call);
                 }
+                if (!shown(trusted).equals(shown(run.position()))) {
+                    visiblyEffective.add(call);
+                }
+                accepting.addAll(accepted(event, run.lastReply()));
                 if (outcome != Run.Outcome.DONE && mayRefuse) {
                     ignored.add(call);
                     if (Collections.disjoint(moves.done(trusted, event, run.lastReply()), run.position())) {
@@ -251,6 +272,8 @@ final class Contest {
             Set<Answered> ignorable = needsNoDoubt ? visiblyIgnored : ignored;
             Set<State> trusted = needsNoDoubt ? ends(run, start, ignorable, one, other) : ends;
             run.resume(ends, trusted, () -> unexplained(one, other));
+            int doubts = run.doubts().size();
+            int first = run.events().size();
             if (one.size() == 1 && other.size() == 1) {
                 BiFunction<Set<State>, Made, Set<State>> step =
                         (from, call) -> after(from, ignorable, call, state -> hasLost(run, call, state));
@@ -263,6 +286,14 @@ final class Contest {
                 takeAny(run, run.disabled());
             }
             run.close();
+            List<Done> steps = run.events().subList(first, run.events().size());
+            if (needsNoDoubt
+                    && afterLoss.isEmpty()
+                    && run.doubts().size() > doubts
+                    && orders(notRefused(one), notRefused(other)).stream()
+                            .noneMatch(order -> isDoubtfulAlone(order, steps))) {
+                afterLoss = steps;
+            }
             return Optional.empty();
         } catch (Divergence e) {
             return Optional.of(e);
@@ -293,14 +324,64 @@ final class Contest {
      * Says what a failure shows. After a race we may not know which arguments are possible: either of two jobs may be the
      * first in a queue. A wrong guess cannot be told from a race, since both may fail in the very same way.
      *
+     * @param calls the calls of both threads
      * @param steps the events after the threads
      */
-    Blame blame(List<Done> steps) {
+    Blame blame(List<Made> calls, List<Done> steps) {
         List<Event> events = steps.stream().map(Done::event).toList();
-        if (!events.isEmpty() && impossible.stream().anyMatch(order -> failsAlone(order, events))) {
+        if (failsAfterImpossible(events) || (setting.mayRefuse() && failsAfterRefusal(calls, events))) {
             return Blame.NONE;
+        } else if (setting.mayRefuse() && !isControl() && calls.stream().anyMatch(this::isAmbiguous)) {
+            return Blame.AMBIGUOUS;
         }
         return steps.stream().anyMatch(Done::isGuess) ? Blame.UNDECIDED : Blame.CERTAIN;
+    }
+
+    /** The control has one thread, so no call can have refused because of another. */
+    private boolean isControl() {
+        return race.other().isEmpty();
+    }
+
+    private boolean isAmbiguous(Made call) {
+        Answered answered = answered(call.event, call.reply);
+        return answered.answer.isEmpty() && effective.contains(answered) && !visiblyEffective.contains(answered);
+    }
+
+    private boolean failsAfterImpossible(List<Event> steps) {
+        return !steps.isEmpty() && impossible.stream().anyMatch(order -> failsAlone(order, steps));
+    }
+
+    /** A refusal may take away the argument of a later call, too: what was not acquired cannot be released. */
+    private boolean failsAfterRefusal(List<Made> calls, List<Event> steps) {
+        List<Event> one = withoutRefusedFirst(calls.subList(0, race.one().size()));
+        List<Event> other = withoutRefusedFirst(calls.subList(race.one().size(), calls.size()));
+        if (isControl() || one.size() + other.size() == calls.size()) {
+            return false;
+        }
+        Contest rest = new Contest(setting, new Race(race.place(), race.kind(), one, other), List.of(), patience);
+        try {
+            return !rest.rehearse(instance -> {}) || rest.failsAfterImpossible(steps);
+        } catch (Divergence e) {
+            return false;
+        }
+    }
+
+    /** A thread's last call stays. Its argument may be gone, and its reply may then look like a refusal. */
+    private List<Event> withoutRefusedFirst(List<Made> calls) {
+        List<Event> events = calls.stream().map(Made::event).toList();
+        return calls.size() > 1 && notRefused(calls.subList(0, 1)).isEmpty() ? rest(events) : events;
+    }
+
+    /** The calls of a thread without those that have said no. */
+    private List<Event> notRefused(List<Made> calls) {
+        return calls.stream()
+                .filter(call -> {
+                    Answered answered = answered(call.event, call.reply);
+                    return !call.reply.mayRefuseEnabled()
+                            && (answered.answer.isPresent() || effective.contains(answered));
+                })
+                .map(Made::event)
+                .toList();
     }
 
     private boolean failsAlone(List<Event> order, List<Event> steps) {
@@ -309,6 +390,18 @@ final class Contest {
             order.forEach(run::step);
             repeat(run, steps);
             return false;
+        } catch (Divergence e) {
+            return true;
+        }
+    }
+
+    private boolean isDoubtfulAlone(List<Event> order, List<Done> steps) {
+        try (Run run = new Run(setting, race.place().initial())) {
+            run.walkTo(race.place());
+            int doubts = run.doubts().size();
+            order.forEach(run::step);
+            repeat(run, steps.stream().map(Done::event).toList());
+            return run.doubts().size() > doubts;
         } catch (Divergence e) {
             return true;
         }
@@ -410,7 +503,9 @@ final class Contest {
         Set<Optional<Object>> usual = whereDisabled.get(call.event);
         Optional<Object> answer = moves.results().answer(call.event, call.reply);
         return usual == null
-                || (answer.isEmpty() && !moves.results().isResult(call.event, call.reply))
+                || (answer.isEmpty()
+                        && !moves.results().isResult(call.event, call.reply)
+                        && !effective.contains(new Answered(call.event, answer)))
                 || usual.contains(answer)
                 || (call.reply.mayRefuseEnabled()
                         && (setting.mayRefuse()

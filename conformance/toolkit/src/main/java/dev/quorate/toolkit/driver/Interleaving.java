@@ -11,6 +11,9 @@ final class Interleaving {
     /** What {@link ConcurrentCalls.Shared} does to call a method. */
     private static final Pattern OURS = Pattern.compile("ConcurrentCalls|method\\.invoke\\(|result: null");
 
+    /** A long loop would fill the table with a row for each round. */
+    private static final Pattern ROUND = Pattern.compile("<iterations? [\\d-]+>");
+
     private Interleaving() {}
 
     /** What has happened, such as a deadlock. */
@@ -28,6 +31,11 @@ final class Interleaving {
         return title(message).endsWith("see the thread dump");
     }
 
+    /** Whether it has given up on a loop. A deadlock of monitors is certain, but this is not. */
+    static boolean isLivelock(String message) {
+        return message.contains("All unfinished threads are in livelock");
+    }
+
     /** The table with a column for each thread; the whole message if there is none. */
     static List<String> of(String message) {
         int start = message.indexOf(START);
@@ -42,7 +50,9 @@ final class Interleaving {
         int middle = table.get(1).indexOf('|', 1);
         List<String[]> rows = new ArrayList<>();
         for (String row : table) {
-            if (!row.startsWith("| --") && !OURS.matcher(row).find()) {
+            if (!row.startsWith("| --")
+                    && !OURS.matcher(row).find()
+                    && !ROUND.matcher(row).find()) {
                 rows.add(new String[] {cell(row.substring(1, middle)), cell(row.substring(middle + 1, row.length() - 1))
                 });
             }

@@ -183,13 +183,14 @@ public final class Spec {
      * arguments of these steps may be impossible. A failure then ends the test undecided.
      *
      * <p>A call that the other thread has disabled must end as it does for one thread where it is disabled: with the same
-     * result, or with an exception. It may also return false or an empty result, unless that means success in the spec.
-     * If one thread may never have been in that state, another answer ends the test undecided. There, a result counts
-     * only if the call returns it again afterwards.
+     * result, or with an exception. It may also return false or an empty result, unless that means success, in the spec
+     * or for one thread. If one thread may never have been in that state, another answer ends the test undecided. There,
+     * a result counts only if the call returns it again afterwards.
      *
      * <p>The calls are pairs from the states that the code has reached; at least one of them is enabled. Pairs that
      * interfere in the spec come first: they disable each other, do not commute, or change the same variable. This is a
-     * test, not a check: it tries up to 2,000 pairs and about 12,000 interleavings, and prints what it has covered.
+     * test, not a check: it tries up to 2,000 pairs and about 12,000 interleavings, or 16,000 if the code has a long
+     * loop. It prints what it has covered.
      *
      * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck:3.7} as a test dependency.
      * After Java 17, start the JVM with {@code -Djdk.reflect.useNativeAccessorOnly=true}.
@@ -204,9 +205,10 @@ public final class Spec {
      * step, with random steps, and with threads.
      *
      * <p>To refuse, a method changes nothing. If it returns something, it must also say so: with an exception, with
-     * {@code false}, or with an empty result for an action that would change the state. An exception such as {@link
-     * NullPointerException}, {@link IndexOutOfBoundsException} or {@link UnsupportedOperationException} is a failure.
-     * Because of another thread, a method may only refuse if it says so, and not with a result that means success.
+     * {@code false}, or with an empty result. If the spec gives the result, the last two refuse only an action that
+     * would change what {@code state()} shows. An exception such as {@link NullPointerException}, {@link
+     * IndexOutOfBoundsException} or {@link UnsupportedOperationException} is a failure. Because of another thread, a
+     * method may only refuse if it says so, and not with a result that means success.
      *
      * <p>If {@code state()} does not show the effect of a void method, a refusal may excuse a later mistake. The check
      * tries to rule that out with further calls, but a method that returns a {@code boolean} leaves no doubt.

@@ -5,6 +5,7 @@ import static dev.quorate.toolkit.driver.SmallSpecs.failure;
 import static dev.quorate.toolkit.driver.SmallSpecs.printed;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -553,13 +557,8 @@ class ThreadsTest {
             private final int[] buckets = new int[200];
 
             void inc() {
-                int sum = 0;
-                for (int bucket : buckets) {
-                    sum += bucket;
-                }
-                if (sum == 0) {
-                    counter.inc();
-                }
+                sum(buckets);
+                counter.inc();
             }
 
             UnlockedCounter.State state() {
@@ -567,6 +566,153 @@ class ThreadsTest {
             }
         }
         assertHas("Inc at the same time as Inc", failure(spec(folder, COUNTER).underThreads(), Summing::new));
+    }
+
+    @Test
+    void aLongLoopDoesNotHideARaceBeforeIt() {
+        class Sweeping {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final int[] head;
+            private final int[] tail = new int[900];
+
+            Sweeping(int reads) {
+                head = new int[reads];
+            }
+
+            void inc() {
+                sum(head);
+                counter.inc();
+                sum(tail);
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        for (int reads : List.of(10, 20, 30, 40)) {
+            assertHas(
+                    "Inc at the same time as Inc",
+                    failure(spec(folder, COUNTER).underThreads(), () -> new Sweeping(reads)));
+        }
+    }
+
+    private static int sum(int[] numbers) {
+        int sum = 0;
+        for (int number : numbers) {
+            sum += number;
+        }
+        return sum;
+    }
+
+    @Test
+    void aLongLoopIsSeenInEitherThread() {
+        class Inbox {
+            record State(int x) {}
+
+            private final AtomicInteger x = new AtomicInteger();
+            private final int[] payload = new int[200];
+
+            /** Does not cope with a second copy of the message, so it is never raced with itself. */
+            void receive(int message) {
+                sum(payload);
+                x.set(x.get() + message);
+            }
+
+            void tick() {
+                x.updateAndGet(seen -> seen | 1);
+            }
+
+            State state() {
+                return new State(x.get());
+            }
+        }
+        String inbox = """
+                VARIABLE x
+                Init == x = 0
+                Receive(message) == x' = x + message
+                Delivery == \\E message \\in (IF x < 2 THEN {2} ELSE {}) : Receive(message)
+                Tick == x % 2 = 0 /\\ x' = x + 1
+                """;
+        for (String next : List.of("Next == Delivery \\/ Tick", "Next == Tick \\/ Delivery")) {
+            assertHas("at the same time as", failure(spec(folder, inbox + next).underThreads(), Inbox::new));
+        }
+    }
+
+    @Test
+    void aLongLoopDoesNotLeaveALockBehind() {
+        Lock shared = new ReentrantLock();
+        class Summing {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final int[] buckets = new int[200];
+
+            void inc() {
+                shared.lock();
+                try {
+                    sum(buckets);
+                    counter.inc();
+                } finally {
+                    shared.unlock();
+                }
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        spec(folder, COUNTER).underThreads().isFollowedBy(Summing::new);
+    }
+
+    @Test
+    void aSuspectedLivelockEndsUndecided() {
+        class Slow {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final Lock lock = new ReentrantLock();
+            private final int[] buckets = new int[600];
+
+            void inc() {
+                lock.lock();
+                try {
+                    sum(buckets);
+                    sum(buckets);
+                    counter.inc();
+                } finally {
+                    lock.unlock();
+                }
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        class Waiting {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private boolean isBusy;
+
+            void inc() throws InterruptedException {
+                synchronized (this) {
+                    while (isBusy) {
+                        wait(1_000);
+                    }
+                    isBusy = true;
+                }
+                counter.inc();
+                synchronized (this) {
+                    isBusy = false;
+                    notifyAll();
+                }
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        Spec counter = spec(folder, COUNTER).underThreads();
+        for (Supplier<?> code : List.<Supplier<?>>of(Slow::new, Waiting::new)) {
+            BadInputException undecided = assertThrows(BadInputException.class, () -> counter.isFollowedBy(code));
+            assertHas("a call has not ended after", undecided);
+            assertHas("Inc: <hung>", undecided);
+            assertFalse(undecided.getMessage().contains("<iteration"), undecided.getMessage());
+        }
     }
 
     @Test
@@ -610,7 +756,9 @@ class ThreadsTest {
             }
         }
         Spec counter = spec(folder, COUNTER).asRefinement().underThreads();
-        assertHas("inc always refuses", assertThrows(BadInputException.class, () -> counter.isFollowedBy(Timed::new)));
+        for (Spec each : List.of(counter, counter.ignoringResultOf("inc"))) {
+            assertHas("inc always refuses", assertThrows(BadInputException.class, () -> each.isFollowedBy(Timed::new)));
+        }
     }
 
     @Test
@@ -675,6 +823,39 @@ class ThreadsTest {
     }
 
     @Test
+    void returningFromADisabledCallDoesNotShowThatARefinementWorksUnderLincheck() {
+        class Timed {
+            record State(boolean on) {}
+
+            private final long opensAt = System.currentTimeMillis() - 60_000;
+            private boolean on;
+
+            synchronized void start() {
+                if (!on && System.currentTimeMillis() < opensAt) {
+                    throw new IllegalStateException("too early");
+                }
+                on = true;
+            }
+
+            synchronized void stop() {
+                on = false;
+            }
+
+            State state() {
+                return new State(on);
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLE on
+                Init == on = FALSE
+                Start == ~on /\\ on' = TRUE
+                Stop == on /\\ on' = FALSE
+                Next == Start \\/ Stop
+                """).asRefinement().underThreads();
+        assertHas("start always refuses", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Timed::new)));
+    }
+
+    @Test
     void aResultThatMeansSuccessDoesNotLetARefinementDropACall() {
         class Lockout {
             record State(int failures) {}
@@ -707,6 +888,250 @@ class ThreadsTest {
                 """).asRefinement().underThreads();
         assertHas("Fail at the same time as Fail", failure(spec, Lockout::new));
         spec.isFollowedBy(Locked::new);
+    }
+
+    @Test
+    void aLostUpdateOfAHiddenVariableDoesNotPassForARefusal() {
+        class Lockout {
+            record State(boolean locked) {}
+
+            private volatile int failures;
+
+            boolean fail() {
+                int next = Math.min(3, failures + 1);
+                failures = next;
+                return next == 3;
+            }
+
+            State state() {
+                return new State(failures == 3);
+            }
+        }
+        class Locked extends Lockout {
+            @Override
+            synchronized boolean fail() {
+                return super.fail();
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES failures, locked
+                Init == failures = 0 /\\ locked = FALSE
+                Fail == failures' = (IF locked THEN 3 ELSE failures + 1) /\\ locked' = (failures' = 3)
+                Next == Fail
+                """).asRefinement().underThreads();
+        for (Spec each : List.of(spec.returning("fail", "locked"), spec.ignoringResultOf("fail"))) {
+            assertHas("may have refused", assertThrows(BadInputException.class, () -> each.isFollowedBy(Lockout::new)));
+            each.isFollowedBy(Locked::new);
+        }
+    }
+
+    @Test
+    void aRefusalIsNotBlamedIfTheSpecKeepsTheLastResult() {
+        class Trying {
+            record State(int x) {}
+
+            private final AtomicInteger x = new AtomicInteger(1);
+
+            boolean acquire() {
+                int seen = x.get();
+                return seen > 0 && x.compareAndSet(seen, seen - 1);
+            }
+
+            void release() {
+                x.updateAndGet(seen -> Math.min(3, seen + 1));
+            }
+
+            State state() {
+                return new State(x.get());
+            }
+        }
+        Spec spec =
+                spec(folder, """
+                VARIABLES x, result
+                Init == x = 1 /\\ result = TRUE
+                Acquire == result' = (x > 0) /\\ x' = IF x > 0 THEN x - 1 ELSE 0
+                Release == x < 3 /\\ x' = x + 1 /\\ UNCHANGED result
+                Next == Acquire \\/ Release
+                """).returning("acquire", "result").asRefinement().underThreads();
+        assertHas("may have refused", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Trying::new)));
+    }
+
+    @Test
+    void aRefinementThatAlwaysThrowsUnderLincheckDoesNotPassIfSuccessIsNull() {
+        class Timed {
+            private final UnlockedCounter counter = new UnlockedCounter();
+            private final long opensAt = System.currentTimeMillis() - 60_000;
+
+            Optional<String> inc() {
+                if (System.currentTimeMillis() < opensAt || counter.x == 3) {
+                    throw new IllegalStateException("closed");
+                }
+                counter.inc();
+                return Optional.empty();
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        Spec spec = spec(folder, COUNTER).asRefinement().ignoringResultOf("inc").underThreads();
+        assertHas("inc always refuses", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Timed::new)));
+    }
+
+    @Test
+    void theControlAlsoCountsIfFalseGoesWithAHiddenStep() {
+        class Sessions {
+            record State(boolean idle) {}
+
+            private final Map<Integer, Long> until = new HashMap<>();
+
+            synchronized boolean touch(int user) {
+                return until.put(user, System.currentTimeMillis() + 3_600_000) != null;
+            }
+
+            synchronized State state() {
+                return new State(until.values().stream().noneMatch(end -> end > System.currentTimeMillis()));
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES open, idle
+                Init == open = {} /\\ idle = TRUE
+                Touch(user) == open' = open \\cup {user} /\\ idle' = FALSE
+                TouchResult(user) == user \\in open
+                Next == \\E user \\in 1..2 : Touch(user)
+                """).asRefinement().underThreads();
+        assertHas(
+                "fails even with one thread",
+                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Sessions::new)));
+    }
+
+    @Test
+    void aRejectedCallDoesNotShowThatARefinementWorksUnderLincheck() {
+        class Voucher {
+            record State(int x) {}
+
+            private final long validFrom = System.currentTimeMillis() - 60_000;
+            private int x;
+
+            boolean redeem(boolean isValid) {
+                if (!isValid || System.currentTimeMillis() < validFrom || x == 3) {
+                    return false;
+                }
+                x++;
+                return true;
+            }
+
+            State state() {
+                return new State(x);
+            }
+        }
+        Spec spec =
+                spec(folder, """
+                VARIABLES x, result
+                Init == x = 0 /\\ result = TRUE
+                Redeem(isValid) == x < 3 /\\ result' = isValid /\\ x' = IF isValid THEN x + 1 ELSE x
+                Next == \\E isValid \\in BOOLEAN : Redeem(isValid)
+                """).returning("redeem", "result").asRefinement().underThreads();
+        assertHas(
+                "redeem always refuses", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Voucher::new)));
+    }
+
+    @Test
+    void aThreadIsNotBlamedForReleasingWhatItWasRefused() {
+        class Pool {
+            record State(Set<Integer> held, int used) {}
+
+            private final AtomicInteger bits = new AtomicInteger();
+            private final AtomicInteger used = new AtomicInteger();
+
+            boolean acquire(int slot) {
+                int seen = bits.get();
+                if ((seen & (1 << slot)) != 0 || !bits.compareAndSet(seen, seen | (1 << slot))) {
+                    return false;
+                }
+                used.incrementAndGet();
+                return true;
+            }
+
+            boolean release(int slot) {
+                used.decrementAndGet();
+                return (bits.getAndUpdate(seen -> seen & ~(1 << slot)) & (1 << slot)) != 0;
+            }
+
+            State state() {
+                Set<Integer> held = new HashSet<>(Set.of(1, 2, 3, 4));
+                held.removeIf(slot -> (bits.get() & (1 << slot)) == 0);
+                return new State(held, used.get());
+            }
+        }
+        spec(folder, """
+                VARIABLES held, used
+                Init == held = {} /\\ used = 0
+                Acquire(slot) == slot \\notin held /\\ held' = held \\cup {slot} /\\ used' = used + 1
+                Release(slot) == held' = held \\ {slot} /\\ used' = used - 1
+                Next == (\\E slot \\in 1..4 : Acquire(slot)) \\/ (\\E slot \\in held : Release(slot))
+                """).asRefinement().underThreads().isFollowedBy(Pool::new);
+    }
+
+    @Test
+    void aLostUpdateThatShowsOnlyLaterDoesNotPassForARefusal() {
+        class Meter {
+            record State(int shown) {}
+
+            private volatile int hits;
+            private int shown;
+
+            void hit() {
+                int next = Math.min(3, hits + 1);
+                hits = next;
+            }
+
+            synchronized void publish() {
+                shown = hits;
+            }
+
+            State state() {
+                return new State(shown);
+            }
+        }
+        class Locked extends Meter {
+            @Override
+            synchronized void hit() {
+                super.hit();
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES hits, shown
+                Init == hits = 0 /\\ shown = 0
+                Hit == hits' = (IF hits < 3 THEN hits + 1 ELSE 3) /\\ UNCHANGED shown
+                Publish == shown' = hits /\\ UNCHANGED hits
+                Next == Hit \\/ Publish
+                """).asRefinement().underThreads();
+        assertHas("may have been lost", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Meter::new)));
+        spec.isFollowedBy(Locked::new);
+    }
+
+    @Test
+    void aRefinementMayRefuseWithNullWhereFalseMeansSuccess() {
+        class Busy {
+            record State(int x) {}
+
+            private final AtomicInteger x = new AtomicInteger();
+
+            /** Returns whether the counter is full now, or null if it has not counted. */
+            Boolean inc() {
+                int seen = x.get();
+                return (seen < 3 && x.compareAndSet(seen, seen + 1)) ? seen == 2 : null;
+            }
+
+            State state() {
+                return new State(x.get());
+            }
+        }
+        spec(folder, COUNTER + "IncResult == x' = 3\n")
+                .asRefinement()
+                .underThreads()
+                .isFollowedBy(Busy::new);
     }
 
     @Test
@@ -823,6 +1248,7 @@ class ThreadsTest {
         assertHas("Take throws java.util.NoSuchElementException, which is not how it", failure(spec, Crashing::new));
         assertHas("Take at the same time as Take", failure(spec, PartlyNull::new));
         spec.isFollowedBy(Locked::new);
+        assertHas("Take at the same time as Take", failure(spec.ignoringResultOf("take"), TestAndSet::new));
         Spec oldValue = spec(folder, ticket + "TakeResult == sold\n").underThreads();
         assertHas("Take at the same time as Take", failure(oldValue, TestAndSet::new));
     }
