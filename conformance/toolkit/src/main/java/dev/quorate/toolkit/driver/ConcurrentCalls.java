@@ -505,8 +505,6 @@ final class ConcurrentCalls {
         if (wrong.isEmpty()) {
             if (undecided == null && contest.mayHaveTwoWinners()) {
                 undecided = twoWinners();
-            } else if (undecided == null && !contest.afterLoss().isEmpty()) {
-                undecided = lost(contest.afterLoss());
             }
             return true;
         }
@@ -531,22 +529,6 @@ final class ConcurrentCalls {
                 The last calls were: %s""".formatted(setting.code().name(), Divergence.last(events(List.of()))));
     }
 
-    private BadInputException lost(List<Done> steps) {
-        return new BadInputException("""
-                cannot tell whether %s is right when two threads call it: an update may have been lost.
-                The spec explains the later steps only by a refusal that the code has not shown. One thread needs none.
-                The last calls were: %s""".formatted(setting.code().name(), Divergence.last(events(steps))));
-    }
-
-    private BadInputException ambiguous(Divergence wrong, List<Done> steps) {
-        return new BadInputException(
-                """
-                cannot tell whether %s is right when two threads call it: %s.
-                But a call that returned false or nothing may have refused. For one thread, that result can go with a step
-                that changes only what state() leaves out. Refuse with an exception, or check without asRefinement().
-                The last calls were: %s""".formatted(setting.code().name(), wrong.getMessage(), Divergence.last(events(steps))));
-    }
-
     private BadInputException endless(Pass pass, String interleaving) {
         return new BadInputException("""
                 cannot tell whether %s is right when two threads call it: a call has not ended after
@@ -567,8 +549,6 @@ final class ConcurrentCalls {
             failure = story(wrong.getMessage(), steps).differs(wrong.differences());
         } else if (blame == Contest.Blame.NONE) {
             leftOut.add(contest.race());
-        } else if (undecided == null && blame == Contest.Blame.AMBIGUOUS) {
-            undecided = ambiguous(wrong, steps);
         } else if (undecided == null) {
             undecided = wrong.undecided(
                     setting.code().name() + " is right when two threads call it",

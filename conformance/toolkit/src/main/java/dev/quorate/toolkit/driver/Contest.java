@@ -1,7 +1,6 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
-import dev.quorate.checker.value.Value;
 import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
 import java.lang.reflect.Method;
@@ -24,6 +23,8 @@ import java.util.stream.Stream;
 /**
  * Judges the executions of one race. They must be linearizable: in some order of the calls, the spec must explain what
  * each call has returned, and the state afterwards.
+ *
+ * <p>A refinement shows all variables here, so one thread always sees whether a call was refused.
  */
 final class Contest {
     private static final String UNEXPLAINED = "no order of the calls explains the result";
@@ -45,19 +46,8 @@ final class Contest {
      */
     private final Set<Answered> ignored = new HashSet<>();
 
-    /** Those of them that the trusted states cannot have carried out. */
-    private final Set<Answered> visiblyIgnored = new HashSet<>();
-
     /** The calls that change the state without a second thread. From {@code put}, null is no refusal. */
     private final Set<Answered> effective = new HashSet<>();
-
-    /** Those of them whose change {@code state()} shows. Another may only record that the call has failed. */
-    private final Set<Answered> visiblyEffective = new HashSet<>();
-
-    /**
-     * Whether the calls need no unseen refusal to explain them when one thread makes them. Then two threads need none.
-     */
-    private boolean isTrusted = true;
 
     /** What the calls answer without a second thread, where they may be disabled. See {@link Results#answer}. */
     private final Map<Event, Set<Optional<Object>>> whereDisabled = new HashMap<>();
@@ -72,9 +62,6 @@ final class Contest {
     private final Set<Accepted> accepting = new HashSet<>();
 
     private boolean mayHaveTwoWinners;
-
-    /** The steps after the threads that have needed an unseen refusal, although they need none after one thread. */
-    private List<Done> afterLoss = List.of();
 
     /**
      * A call that a thread has made.
@@ -110,8 +97,6 @@ final class Contest {
         CERTAIN,
         /** Nothing is known. A step after the threads may have had an impossible argument. */
         UNDECIDED,
-        /** Nothing is known. A call that was taken for a success may have been a refusal. */
-        AMBIGUOUS,
         /** Nothing. One call takes away the argument of another, and the code does not cope with that even alone. */
         NONE
     }
@@ -135,7 +120,7 @@ final class Contest {
     /** What a call shows if it is enabled when the race begins. Where it is disabled, any reply will do. */
     Set<Accepted> accepted(Event event, Reply reply) {
         Answered call = answered(event, reply);
-        if (!moves.enabled(race.place().trusted).contains(event) || reply.thrown() != null) {
+        if (!moves.enabled(race.place().position).contains(event) || reply.thrown() != null) {
             return Set.of();
         } else if (call.answer.isPresent()) {
             return Set.of(new Accepted(event.method(), true), new Accepted(event.method(), false));
@@ -146,10 +131,6 @@ final class Contest {
     /** Whether the spec has explained an execution only by a refusal that the code did not show for one thread. */
     boolean mayHaveTwoWinners() {
         return mayHaveTwoWinners;
-    }
-
-    List<Done> afterLoss() {
-        return afterLoss;
     }
 
     /**
@@ -164,11 +145,9 @@ final class Contest {
         for (List<Event> order : orders(race.one(), race.other())) {
             try (Run run = new Run(setting, race.place().initial())) {
                 run.walkTo(race.place());
-                int doubts = run.doubts().size();
                 if (!copes(run, order)) {
                     return false;
                 }
-                isTrusted &= run.doubts().size() == doubts;
                 used.accept(run.instance());
                 if (!impossible.contains(order)) {
                     repeat(run, afterwards);
@@ -190,13 +169,11 @@ final class Contest {
         boolean isPossible = true;
         for (Event event : order) {
             isPossible &= run.isPossible(event);
-            boolean mayRefuse =
-                    setting.mayRefuse() && moves.enabled(run.position()).contains(event);
             boolean mayBeDisabled = !run.isExpected(event);
-            Set<State> trusted = run.trusted();
+            Set<State> before = run.position();
             Set<State> known = rehearsed.computeIfAbsent(event, key -> new HashSet<>());
-            if (run.position().size() == 1) {
-                known.addAll(run.position());
+            if (before.size() == 1) {
+                known.addAll(before);
             }
             try {
                 Run.Outcome outcome = run.step(event);
@@ -204,18 +181,12 @@ final class Contest {
                 if (mayBeDisabled) {
                     whereDisabled.computeIfAbsent(event, key -> new HashSet<>()).add(call.answer);
                 }
-                if (Collections.disjoint(trusted, run.trusted())) {
+                if (Collections.disjoint(before, run.position())) {
                     effective.add(call);
                 }
-                if (!shown(trusted).equals(shown(run.position()))) {
-                    visiblyEffective.add(call);
-                }
                 accepting.addAll(accepted(event, run.lastReply()));
-                if (outcome != Run.Outcome.DONE && mayRefuse) {
+                if (outcome == Run.Outcome.REFUSED) {
                     ignored.add(call);
-                    if (Collections.disjoint(moves.done(trusted, event, run.lastReply()), run.position())) {
-                        visiblyIgnored.add(call);
-                    }
                 }
             } catch (Divergence e) {
                 if (isPossible) {
@@ -232,11 +203,6 @@ final class Contest {
 
     private Answered answered(Event event, Reply reply) {
         return new Answered(event, moves.results().answer(event, reply));
-    }
-
-    /** The states of a position differ only in what is hidden. */
-    private Value shown(Set<State> position) {
-        return moves.shown(position.iterator().next());
     }
 
     /** The ways to merge the calls of two threads. */
@@ -266,18 +232,12 @@ final class Contest {
      */
     Optional<Divergence> judge(Run run, List<Made> one, List<Made> other) {
         try {
-            Set<State> ends = ends(run, run.position(), ignored, one, other);
-            boolean needsNoDoubt = setting.mayRefuse() && isTrusted;
-            Set<State> start = needsNoDoubt ? run.trusted() : run.position();
-            Set<Answered> ignorable = needsNoDoubt ? visiblyIgnored : ignored;
-            Set<State> trusted = needsNoDoubt ? ends(run, start, ignorable, one, other) : ends;
-            run.resume(ends, trusted, () -> unexplained(one, other));
-            int doubts = run.doubts().size();
-            int first = run.events().size();
+            Set<State> start = run.position();
+            run.resume(ends(run, one, other), () -> unexplained(one, other));
             if (one.size() == 1 && other.size() == 1) {
                 BiFunction<Set<State>, Made, Set<State>> step =
-                        (from, call) -> after(from, ignorable, call, state -> hasLost(run, call, state));
-                mayHaveTwoWinners |= Collections.disjoint(explain(start, step, one, 0, other, 0), run.trusted());
+                        (from, call) -> after(from, call, state -> hasLost(run, call, state));
+                mayHaveTwoWinners |= Collections.disjoint(explain(start, step, one, 0, other, 0), run.position());
             }
             repeat(run, afterwards);
             for (int i = 0; i < AFTERWARDS && afterwards.isEmpty(); i++) {
@@ -286,14 +246,6 @@ final class Contest {
                 takeAny(run, run.disabled());
             }
             run.close();
-            List<Done> steps = run.events().subList(first, run.events().size());
-            if (needsNoDoubt
-                    && afterLoss.isEmpty()
-                    && run.doubts().size() > doubts
-                    && orders(notRefused(one), notRefused(other)).stream()
-                            .noneMatch(order -> isDoubtfulAlone(order, steps))) {
-                afterLoss = steps;
-            }
             return Optional.empty();
         } catch (Divergence e) {
             return Optional.of(e);
@@ -308,7 +260,7 @@ final class Contest {
         Results results = moves.results();
         boolean hasResult = results.meaning(call.event) == Results.Meaning.VALUE && !call.reply.isEmpty();
         boolean canRepeat =
-                run.trusted().contains(state) && !moves.enabled(run.trusted()).contains(call.event);
+                run.position().contains(state) && !moves.enabled(run.position()).contains(call.event);
         if (!hasResult || !canRepeat || isRehearsed(call, state)) {
             return mayBeTooLate(call);
         }
@@ -331,8 +283,6 @@ final class Contest {
         List<Event> events = steps.stream().map(Done::event).toList();
         if (failsAfterImpossible(events) || (setting.mayRefuse() && failsAfterRefusal(calls, events))) {
             return Blame.NONE;
-        } else if (setting.mayRefuse() && !isControl() && calls.stream().anyMatch(this::isAmbiguous)) {
-            return Blame.AMBIGUOUS;
         }
         return steps.stream().anyMatch(Done::isGuess) ? Blame.UNDECIDED : Blame.CERTAIN;
     }
@@ -340,11 +290,6 @@ final class Contest {
     /** The control has one thread, so no call can have refused because of another. */
     private boolean isControl() {
         return race.other().isEmpty();
-    }
-
-    private boolean isAmbiguous(Made call) {
-        Answered answered = answered(call.event, call.reply);
-        return answered.answer.isEmpty() && effective.contains(answered) && !visiblyEffective.contains(answered);
     }
 
     private boolean failsAfterImpossible(List<Event> steps) {
@@ -369,19 +314,12 @@ final class Contest {
     /** A thread's last call stays. Its argument may be gone, and its reply may then look like a refusal. */
     private List<Event> withoutRefusedFirst(List<Made> calls) {
         List<Event> events = calls.stream().map(Made::event).toList();
-        return calls.size() > 1 && notRefused(calls.subList(0, 1)).isEmpty() ? rest(events) : events;
+        return calls.size() > 1 && hasRefused(calls.get(0)) ? rest(events) : events;
     }
 
-    /** The calls of a thread without those that have said no. */
-    private List<Event> notRefused(List<Made> calls) {
-        return calls.stream()
-                .filter(call -> {
-                    Answered answered = answered(call.event, call.reply);
-                    return !call.reply.mayRefuseEnabled()
-                            && (answered.answer.isPresent() || effective.contains(answered));
-                })
-                .map(Made::event)
-                .toList();
+    private boolean hasRefused(Made call) {
+        Answered answered = answered(call.event, call.reply);
+        return call.reply.mayRefuseEnabled() || (answered.answer.isEmpty() && !effective.contains(answered));
     }
 
     private boolean failsAlone(List<Event> order, List<Event> steps) {
@@ -390,18 +328,6 @@ final class Contest {
             order.forEach(run::step);
             repeat(run, steps);
             return false;
-        } catch (Divergence e) {
-            return true;
-        }
-    }
-
-    private boolean isDoubtfulAlone(List<Event> order, List<Done> steps) {
-        try (Run run = new Run(setting, race.place().initial())) {
-            run.walkTo(race.place());
-            int doubts = run.doubts().size();
-            order.forEach(run::step);
-            repeat(run, steps.stream().map(Done::event).toList());
-            return run.doubts().size() > doubts;
         } catch (Divergence e) {
             return true;
         }
@@ -427,15 +353,11 @@ final class Contest {
         }
     }
 
-    /**
-     * The states at the end of each order of the calls that the spec explains.
-     *
-     * @param ignorable the calls that may do nothing although they are enabled
-     */
-    private Set<State> ends(Run run, Set<State> start, Set<Answered> ignorable, List<Made> one, List<Made> other) {
+    /** The states at the end of each order of the calls that the spec explains. */
+    private Set<State> ends(Run run, List<Made> one, List<Made> other) {
         BiFunction<Set<State>, Made, Set<State>> step =
-                (from, call) -> after(from, ignorable, call, state -> !isRehearsed(call, state) || mayBeTooLate(call));
-        Set<State> ends = explain(start, step, one, 0, other, 0);
+                (from, call) -> after(from, call, state -> !isRehearsed(call, state) || mayBeTooLate(call));
+        Set<State> ends = explain(run.position(), step, one, 0, other, 0);
         if (ends.isEmpty()) {
             throw new Divergence(unexplained(one, other), UNEXPLAINED, run);
         }
@@ -478,11 +400,11 @@ final class Contest {
      *
      * @param isRefusal whether its answer counts as a refusal in a state that disables it
      */
-    private Set<State> after(Set<State> position, Set<Answered> ignorable, Made call, Predicate<State> isRefusal) {
+    private Set<State> after(Set<State> position, Made call, Predicate<State> isRefusal) {
         Answered answered = answered(call.event, call.reply);
         boolean meansSuccess = effective.contains(answered) && moves.results().isResult(call.event, call.reply);
         boolean mayRefuse = setting.mayRefuse() && (ignored.contains(answered) || !meansSuccess);
-        boolean mayIgnore = ignorable.contains(answered) || (setting.mayRefuse() && saysNo(answered));
+        boolean mayIgnore = ignored.contains(answered) || (setting.mayRefuse() && saysNo(answered));
         Set<State> unchanged = moves.unchanged(position, call.event, call.reply, mayRefuse, mayIgnore);
         unchanged.removeIf(state -> !moves.enabled(Set.of(state)).contains(call.event) && !isRefusal.test(state));
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);

@@ -91,8 +91,8 @@ final class Races {
     }
 
     private void collect(Place place) {
-        List<Move> enabled = moves.enabled(place.trusted).stream()
-                .map(event -> move(place.trusted, event))
+        List<Move> enabled = moves.enabled(place.position).stream()
+                .map(event -> move(place.position, event))
                 .toList();
         for (int i = 0; i < enabled.size(); i++) {
             Move one = enabled.get(i);
@@ -100,7 +100,7 @@ final class Races {
             for (Move other : enabled.subList(i, enabled.size())) {
                 add(place, kind(one, other), one, other);
             }
-            for (Event event : moves.disabled(place.trusted, place.trusted)) {
+            for (Event event : moves.disabled(place.position, place.position)) {
                 Move other = new Move(event, Set.of(), Set.of(), new Effect(event.method(), Set.of()));
                 add(place, one.enabledAfter.contains(event) ? Kind.ENABLING : Kind.DISABLED, one, other);
             }
@@ -202,7 +202,7 @@ final class Races {
 
     /** A call, and one that is enabled after it. */
     private List<Event> longer(Place place, List<Event> calls) {
-        List<Event> next = List.copyOf(moves.enabled(moves.after(place.trusted, calls.get(0))));
+        List<Event> next = List.copyOf(moves.enabled(moves.after(place.position, calls.get(0))));
         return next.isEmpty() ? calls : List.of(calls.get(0), next.get(random.nextInt(next.size())));
     }
 }

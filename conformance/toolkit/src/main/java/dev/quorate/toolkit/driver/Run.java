@@ -280,14 +280,10 @@ final class Run implements AutoCloseable {
         position = compare(allowed, otherwise);
     }
 
-    /**
-     * The same after calls that this run has not made itself.
-     *
-     * @param withoutDoubt those of the allowed states that need no unseen refusal. One of them must fit, too
-     */
-    void resume(Set<State> allowed, Set<State> withoutDoubt, Supplier<String> otherwise) {
+    /** The same after calls that this run has not made itself. */
+    void resume(Set<State> allowed, Supplier<String> otherwise) {
         arrive(allowed, otherwise);
-        trusted = withoutDoubt.equals(allowed) ? position : compare(withoutDoubt, otherwise);
+        trusted = position;
     }
 
     /**

@@ -202,7 +202,7 @@ public final class Spec {
     /**
      * Lets the code do less than the spec allows: it may refuse an action that is enabled. What it does must still be a
      * step of the spec. It may also make choices itself, as with {@link #choosingIn}. This works with every
-     * step, with random steps, and with threads.
+     * step and with random steps. With threads, {@code state()} must show all variables.
      *
      * <p>To refuse, a method changes nothing. If it returns something, it must also say so: with an exception, with
      * {@code false}, or with an empty result. If the spec gives the result, the last two refuse only an action that
@@ -303,6 +303,9 @@ public final class Spec {
             Start start = code.apply(graph);
             Implementation implementation =
                     new Implementation(file.getFileName().toString(), start.type(), initial.get(0));
+            if (isRefinement && usesThreads) {
+                refuseHiddenVariables(implementation);
+            }
             Results expected =
                     new Results(graph, implementation, results, name -> files.refuseIfOnlyNearby(name, file, library));
             Moves moves = new Moves(graph, implementation, expected, leftOut);
@@ -330,6 +333,16 @@ public final class Spec {
             }
             System.out.println(report + coverage.unfinished() + threads);
             return report;
+        }
+    }
+
+    /** Only a state that shows everything tells a refused call from a lost update. */
+    private static void refuseHiddenVariables(Implementation code) {
+        if (!code.notCompared().isEmpty()) {
+            throw new BadInputException("""
+                    underThreads() with asRefinement() needs all variables, but %s.state() leaves out %s.
+                    A lost update could pass for a refusal. Add what is missing to state(). Or drop asRefinement(), and write
+                    in the spec when the code may refuse""".formatted(code.name(), String.join(", ", code.notCompared())));
         }
     }
 

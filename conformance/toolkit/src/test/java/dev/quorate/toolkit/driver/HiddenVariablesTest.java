@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -101,10 +102,62 @@ class HiddenVariablesTest {
         }
         Spec spec = spec(folder, NETWORK);
         Spec refinement = spec.asRefinement();
-        for (Spec way : List.of(refinement.underThreads(), refinement.underRandomSteps(1), spec.underThreads())) {
+        for (Spec way : List.of(refinement, refinement.underRandomSteps(1), spec.underThreads())) {
             way.isFollowedBy(Inbox::new);
             assertHas("publish does not do what the spec does", failure(way, Doubling::new));
         }
+    }
+
+    @Test
+    void aRefinementMustShowAllVariablesUnderThreads() {
+        Spec spec = spec(folder, NETWORK).asRefinement().underThreads();
+        BadInputException refused = assertThrows(BadInputException.class, () -> spec.isFollowedBy(Inbox::new));
+        assertHas("needs all variables, but Inbox.state() leaves out", refused);
+        assertHas("msgs", refused);
+    }
+
+    @Test
+    void aSpecThatSaysWhenTheCodeMayRefuseTellsARefusalFromALostUpdate() {
+        class Trying {
+            record State(int shown) {}
+
+            final AtomicInteger hits = new AtomicInteger();
+            private int shown;
+
+            boolean hit() {
+                int seen = hits.get();
+                return seen < 3 && advance(seen);
+            }
+
+            boolean advance(int seen) {
+                return hits.compareAndSet(seen, seen + 1);
+            }
+
+            synchronized void publish() {
+                shown = hits.get();
+            }
+
+            State state() {
+                return new State(shown);
+            }
+        }
+        class Losing extends Trying {
+            @Override
+            boolean advance(int seen) {
+                hits.set(seen + 1);
+                return true;
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLES hits, shown
+                Init == hits = 0 /\\ shown = 0
+                Hit == hits < 3 /\\ hits' \\in {hits, hits + 1} /\\ shown' = shown
+                HitResult == hits' > hits
+                Publish == shown' = hits /\\ hits' = hits
+                Next == Hit \\/ Publish
+                """).choosingIn("hit").underThreads();
+        spec.isFollowedBy(Trying::new);
+        assertHas("Hit at the same time as Hit", failure(spec, Losing::new));
     }
 
     @Test
@@ -190,17 +243,6 @@ class HiddenVariablesTest {
                 }
             }
         }
-        class Limited extends Locked {
-            /** Only two threads can both get in. */
-            @Override
-            @SuppressWarnings("UnsynchronizedOverridesSynchronized")
-            void submit(int job) {
-                State state = state();
-                if (state.submitted().size() == state.done().size()) {
-                    super.submit(job);
-                }
-            }
-        }
         Spec spec = spec(folder, """
                 LOCAL INSTANCE Sequences
                 VARIABLES submitted, queue, done
@@ -211,7 +253,6 @@ class HiddenVariablesTest {
                 Next == (\\E j \\in 1..2 : Submit(j)) \\/ \\E j \\in {queue[i] : i \\in {1} \\cap DOMAIN queue} : Run(j)
                 """).underThreads();
         assertUndecided(spec, Locked::new);
-        assertUndecided(spec.asRefinement(), Limited::new);
         assertHas("when two threads call it: no order", failure(spec, Twice::new));
     }
 
@@ -316,10 +357,6 @@ class HiddenVariablesTest {
             sold = true;
         }
 
-        boolean isSold() {
-            return sold;
-        }
-
         State state() {
             return new State(sold);
         }
@@ -340,44 +377,6 @@ class HiddenVariablesTest {
                 Next == Take
                 """).choosingIn("take").underThreads();
         assertUndecided(spec, Seat::new);
-        spec.isFollowedBy(Locked::new);
-    }
-
-    @Test
-    void twoWinnersDoNotPassIfTheEffectOfARefinementIsHidden() {
-        class Unlocked {
-            record State(boolean shown) {}
-
-            private final Seat seat = new Seat();
-            private volatile boolean shown;
-
-            void take() {
-                seat.take();
-            }
-
-            synchronized boolean show() {
-                shown = seat.isSold();
-                return shown;
-            }
-
-            State state() {
-                return new State(shown);
-            }
-        }
-        class Locked extends Unlocked {
-            @Override
-            synchronized void take() {
-                super.take();
-            }
-        }
-        Spec spec = spec(folder, """
-                VARIABLES sold, shown
-                Init == sold = FALSE /\\ shown = FALSE
-                Take == ~sold /\\ sold' = TRUE /\\ shown' = shown
-                Show == sold /\\ shown' = TRUE /\\ sold' = sold
-                Next == Take \\/ Show
-                """).asRefinement().underThreads();
-        assertUndecided(spec, Unlocked::new);
         spec.isFollowedBy(Locked::new);
     }
 
@@ -416,67 +415,6 @@ class HiddenVariablesTest {
         assertHas(
                 "That depends on what state() does not show: busy",
                 assertThrows(BadInputException.class, () -> spec.isFollowedBy(Pool::new)));
-    }
-
-    @Test
-    void aRefinementMayIgnoreUnderThreadsWhatOnlySomeHiddenStatesEnable() {
-        class Hoarding {
-            record State(int size) {}
-
-            private int size;
-
-            synchronized void open() {
-                size = 1;
-            }
-
-            void finish(int c) {}
-
-            synchronized State state() {
-                return new State(size);
-            }
-        }
-        Spec spec = spec(folder, """
-                VARIABLES busy, size
-                Init == busy = {} /\\ size = 0
-                Open == busy = {} /\\ size' = 1 /\\ \\E c \\in 1..2 : busy' = {c}
-                Finish(c) == c \\in busy /\\ busy' = {} /\\ size' = 0
-                Next == Open \\/ \\E c \\in 1..2 : Finish(c)
-                """);
-        spec.choosingIn("open").asRefinement("Finish").underThreads().isFollowedBy(Hoarding::new);
-    }
-
-    @Test
-    @Tag("full")
-    void aRefinementMayDropUnderThreadsWhatItDropsUnseenForOne() {
-        class Lossy {
-            record State(Set<Integer> sent) {}
-
-            private final Set<Integer> buffer = new HashSet<>();
-            private final Set<Integer> sent = new HashSet<>();
-
-            synchronized void sample(int value) {
-                if (buffer.isEmpty()) {
-                    buffer.add(value);
-                }
-            }
-
-            synchronized void flush() {
-                sent.addAll(buffer);
-                buffer.clear();
-            }
-
-            synchronized State state() {
-                return new State(Set.copyOf(sent));
-            }
-        }
-        Spec spec = spec(folder, """
-                VARIABLES buffer, sent
-                Init == buffer = {} /\\ sent = {}
-                Sample(v) == buffer' = buffer \\cup {v} /\\ sent' = sent
-                Flush == sent' = sent \\cup buffer /\\ buffer' = {}
-                Next == Flush \\/ \\E v \\in 1..2 : Sample(v)
-                """);
-        spec.asRefinement().underThreads().isFollowedBy(Lossy::new);
     }
 
     static IntStream seeds() {

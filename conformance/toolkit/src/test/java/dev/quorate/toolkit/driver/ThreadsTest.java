@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -891,72 +890,6 @@ class ThreadsTest {
     }
 
     @Test
-    void aLostUpdateOfAHiddenVariableDoesNotPassForARefusal() {
-        class Lockout {
-            record State(boolean locked) {}
-
-            private volatile int failures;
-
-            boolean fail() {
-                int next = Math.min(3, failures + 1);
-                failures = next;
-                return next == 3;
-            }
-
-            State state() {
-                return new State(failures == 3);
-            }
-        }
-        class Locked extends Lockout {
-            @Override
-            synchronized boolean fail() {
-                return super.fail();
-            }
-        }
-        Spec spec = spec(folder, """
-                VARIABLES failures, locked
-                Init == failures = 0 /\\ locked = FALSE
-                Fail == failures' = (IF locked THEN 3 ELSE failures + 1) /\\ locked' = (failures' = 3)
-                Next == Fail
-                """).asRefinement().underThreads();
-        for (Spec each : List.of(spec.returning("fail", "locked"), spec.ignoringResultOf("fail"))) {
-            assertHas("may have refused", assertThrows(BadInputException.class, () -> each.isFollowedBy(Lockout::new)));
-            each.isFollowedBy(Locked::new);
-        }
-    }
-
-    @Test
-    void aRefusalIsNotBlamedIfTheSpecKeepsTheLastResult() {
-        class Trying {
-            record State(int x) {}
-
-            private final AtomicInteger x = new AtomicInteger(1);
-
-            boolean acquire() {
-                int seen = x.get();
-                return seen > 0 && x.compareAndSet(seen, seen - 1);
-            }
-
-            void release() {
-                x.updateAndGet(seen -> Math.min(3, seen + 1));
-            }
-
-            State state() {
-                return new State(x.get());
-            }
-        }
-        Spec spec =
-                spec(folder, """
-                VARIABLES x, result
-                Init == x = 1 /\\ result = TRUE
-                Acquire == result' = (x > 0) /\\ x' = IF x > 0 THEN x - 1 ELSE 0
-                Release == x < 3 /\\ x' = x + 1 /\\ UNCHANGED result
-                Next == Acquire \\/ Release
-                """).returning("acquire", "result").asRefinement().underThreads();
-        assertHas("may have refused", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Trying::new)));
-    }
-
-    @Test
     void aRefinementThatAlwaysThrowsUnderLincheckDoesNotPassIfSuccessIsNull() {
         class Timed {
             private final UnlockedCounter counter = new UnlockedCounter();
@@ -979,50 +912,25 @@ class ThreadsTest {
     }
 
     @Test
-    void theControlAlsoCountsIfFalseGoesWithAHiddenStep() {
-        class Sessions {
-            record State(boolean idle) {}
-
-            private final Map<Integer, Long> until = new HashMap<>();
-
-            synchronized boolean touch(int user) {
-                return until.put(user, System.currentTimeMillis() + 3_600_000) != null;
-            }
-
-            synchronized State state() {
-                return new State(until.values().stream().noneMatch(end -> end > System.currentTimeMillis()));
-            }
-        }
-        Spec spec = spec(folder, """
-                VARIABLES open, idle
-                Init == open = {} /\\ idle = TRUE
-                Touch(user) == open' = open \\cup {user} /\\ idle' = FALSE
-                TouchResult(user) == user \\in open
-                Next == \\E user \\in 1..2 : Touch(user)
-                """).asRefinement().underThreads();
-        assertHas(
-                "fails even with one thread",
-                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Sessions::new)));
-    }
-
-    @Test
     void aRejectedCallDoesNotShowThatARefinementWorksUnderLincheck() {
         class Voucher {
-            record State(int x) {}
+            record State(int x, boolean result) {}
 
             private final long validFrom = System.currentTimeMillis() - 60_000;
             private int x;
+            private boolean result = true;
 
             boolean redeem(boolean isValid) {
-                if (!isValid || System.currentTimeMillis() < validFrom || x == 3) {
+                if (x == 3 || (isValid && System.currentTimeMillis() < validFrom)) {
                     return false;
                 }
-                x++;
-                return true;
+                x += isValid ? 1 : 0;
+                result = isValid;
+                return isValid;
             }
 
             State state() {
-                return new State(x);
+                return new State(x, result);
             }
         }
         Spec spec =
@@ -1071,44 +979,6 @@ class ThreadsTest {
                 Release(slot) == held' = held \\ {slot} /\\ used' = used - 1
                 Next == (\\E slot \\in 1..4 : Acquire(slot)) \\/ (\\E slot \\in held : Release(slot))
                 """).asRefinement().underThreads().isFollowedBy(Pool::new);
-    }
-
-    @Test
-    void aLostUpdateThatShowsOnlyLaterDoesNotPassForARefusal() {
-        class Meter {
-            record State(int shown) {}
-
-            private volatile int hits;
-            private int shown;
-
-            void hit() {
-                int next = Math.min(3, hits + 1);
-                hits = next;
-            }
-
-            synchronized void publish() {
-                shown = hits;
-            }
-
-            State state() {
-                return new State(shown);
-            }
-        }
-        class Locked extends Meter {
-            @Override
-            synchronized void hit() {
-                super.hit();
-            }
-        }
-        Spec spec = spec(folder, """
-                VARIABLES hits, shown
-                Init == hits = 0 /\\ shown = 0
-                Hit == hits' = (IF hits < 3 THEN hits + 1 ELSE 3) /\\ UNCHANGED shown
-                Publish == shown' = hits /\\ UNCHANGED hits
-                Next == Hit \\/ Publish
-                """).asRefinement().underThreads();
-        assertHas("may have been lost", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Meter::new)));
-        spec.isFollowedBy(Locked::new);
     }
 
     @Test
