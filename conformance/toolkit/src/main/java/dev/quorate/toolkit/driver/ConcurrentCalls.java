@@ -157,7 +157,7 @@ final class ConcurrentCalls {
     ConcurrentCalls(Run.Setting setting, List<Place> reached, String title) {
         this.setting = setting;
         this.title = title;
-        races = new Races(setting.moves(), reached);
+        races = new Races(setting.moves(), setting.mayRefuse(), reached);
         best = races.best(MOST_RACES, kind -> kind != Races.Kind.DISABLED);
     }
 
@@ -278,8 +278,15 @@ final class ConcurrentCalls {
     }
 
     /** The threads may have left a lock behind. The run does not know their calls, so this names them. */
-    private Divergence hanging(String what, Run hung) {
-        return Divergence.hanging(hung == raced ? what + ", after " + racing() : what, hung);
+    private RuntimeException hanging(String what, Run hung) {
+        Divergence hanging = Divergence.hanging(hung == raced ? what + ", after " + racing() : what, hung);
+        if (!contest.isMisused(hung)) {
+            return hanging;
+        }
+        return new BadInputException("""
+                cannot tell whether %s is right when two threads call it: %s.
+                One call has taken away the argument of another. Let the method of your test refuse it, and not wait.
+                The last calls were: %s""".formatted(setting.code().name(), what, Divergence.last(hanging.events())));
     }
 
     /** Lincheck does one check at a time. A call that hangs in an earlier one would make this one wait for ever. */
@@ -510,7 +517,7 @@ final class ConcurrentCalls {
         }
         // Its close() may throw, too. That must not end Lincheck's replay of the interleaving.
         abandon();
-        return !isBlamed(calls, wrong.get());
+        return !isBlamed(wrong.get());
     }
 
     /** Whether each of two threads has begun before the other had made all its calls. */
@@ -534,16 +541,16 @@ final class ConcurrentCalls {
                 cannot tell whether %s is right when two threads call it: a call has not ended after
                 %,d rounds of a loop, or after a deep recursion.
                 That is a deadlock or a livelock, unless it waits for a thread whose loops have as many rounds together,
-                or it calls wait with a timeout, which keeps the monitor under Lincheck.
+                retries by recursion, or calls wait with a timeout, which keeps the monitor under Lincheck.
                 The last calls were: %s
 
                 %s""".formatted(
                         setting.code().name(), pass.spin * TURNS, Divergence.last(events(List.of())), interleaving));
     }
 
-    private boolean isBlamed(List<Made> calls, Divergence wrong) {
+    private boolean isBlamed(Divergence wrong) {
         List<Done> steps = wrong.events().subList(before.size(), wrong.events().size());
-        Contest.Blame blame = contest.blame(calls, steps);
+        Contest.Blame blame = contest.blame(steps);
         if (blame == Contest.Blame.CERTAIN) {
             afterFailure = steps.stream().map(Done::event).toList();
             failure = story(wrong.getMessage(), steps).differs(wrong.differences());

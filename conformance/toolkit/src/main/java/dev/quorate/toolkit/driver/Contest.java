@@ -63,6 +63,9 @@ final class Contest {
 
     private boolean mayHaveTwoWinners;
 
+    /** The last run that was given an impossible argument on purpose, or null. */
+    private volatile Run misused;
+
     /**
      * A call that a thread has made.
      *
@@ -166,9 +169,10 @@ final class Contest {
     }
 
     private boolean copes(Run run, List<Event> order) {
-        boolean isPossible = true;
         for (Event event : order) {
-            isPossible &= run.isPossible(event);
+            if (!run.isPossible(event)) {
+                misused = run;
+            }
             boolean mayBeDisabled = !run.isExpected(event);
             Set<State> before = run.position();
             Set<State> known = rehearsed.computeIfAbsent(event, key -> new HashSet<>());
@@ -189,16 +193,21 @@ final class Contest {
                     ignored.add(call);
                 }
             } catch (Divergence e) {
-                if (isPossible) {
+                if (!isMisused(run)) {
                     throw e;
                 }
                 return false;
             }
         }
-        if (!isPossible) {
+        if (isMisused(run)) {
             impossible.add(order);
         }
         return true;
+    }
+
+    /** Whether one call has taken away the argument of another in this run. Then the code may do anything. */
+    boolean isMisused(Run run) {
+        return run == misused;
     }
 
     private Answered answered(Event event, Reply reply) {
@@ -263,6 +272,8 @@ final class Contest {
                 run.position().contains(state) && !moves.enabled(run.position()).contains(call.event);
         if (!hasResult || !canRepeat || isRehearsed(call, state)) {
             return mayBeTooLate(call);
+        } else if (!run.isPossible(call.event)) {
+            return false;
         }
         run.step(call.event);
         return results.answer(call.event, run.lastReply()).equals(results.answer(call.event, call.reply));
@@ -276,55 +287,24 @@ final class Contest {
      * Says what a failure shows. After a race we may not know which arguments are possible: either of two jobs may be the
      * first in a queue. A wrong guess cannot be told from a race, since both may fail in the very same way.
      *
-     * @param calls the calls of both threads
      * @param steps the events after the threads
      */
-    Blame blame(List<Made> calls, List<Done> steps) {
+    Blame blame(List<Done> steps) {
         List<Event> events = steps.stream().map(Done::event).toList();
-        if (failsAfterImpossible(events) || (setting.mayRefuse() && failsAfterRefusal(calls, events))) {
+        if (failsAfterImpossible(events)) {
             return Blame.NONE;
         }
         return steps.stream().anyMatch(Done::isGuess) ? Blame.UNDECIDED : Blame.CERTAIN;
-    }
-
-    /** The control has one thread, so no call can have refused because of another. */
-    private boolean isControl() {
-        return race.other().isEmpty();
     }
 
     private boolean failsAfterImpossible(List<Event> steps) {
         return !steps.isEmpty() && impossible.stream().anyMatch(order -> failsAlone(order, steps));
     }
 
-    /** A refusal may take away the argument of a later call, too: what was not acquired cannot be released. */
-    private boolean failsAfterRefusal(List<Made> calls, List<Event> steps) {
-        List<Event> one = withoutRefusedFirst(calls.subList(0, race.one().size()));
-        List<Event> other = withoutRefusedFirst(calls.subList(race.one().size(), calls.size()));
-        if (isControl() || one.size() + other.size() == calls.size()) {
-            return false;
-        }
-        Contest rest = new Contest(setting, new Race(race.place(), race.kind(), one, other), List.of(), patience);
-        try {
-            return !rest.rehearse(instance -> {}) || rest.failsAfterImpossible(steps);
-        } catch (Divergence e) {
-            return false;
-        }
-    }
-
-    /** A thread's last call stays. Its argument may be gone, and its reply may then look like a refusal. */
-    private List<Event> withoutRefusedFirst(List<Made> calls) {
-        List<Event> events = calls.stream().map(Made::event).toList();
-        return calls.size() > 1 && hasRefused(calls.get(0)) ? rest(events) : events;
-    }
-
-    private boolean hasRefused(Made call) {
-        Answered answered = answered(call.event, call.reply);
-        return call.reply.mayRefuseEnabled() || (answered.answer.isEmpty() && !effective.contains(answered));
-    }
-
     private boolean failsAlone(List<Event> order, List<Event> steps) {
         try (Run run = new Run(setting, race.place().initial())) {
             run.walkTo(race.place());
+            misused = run;
             order.forEach(run::step);
             repeat(run, steps);
             return false;
@@ -410,11 +390,9 @@ final class Contest {
         return Moves.union(moves.done(position, call.event, call.reply), unchanged);
     }
 
-    /** Whether a call has returned false or nothing, although it returns something whenever it has an effect. */
+    /** Whether a call has returned false or nothing, which it has never done with an effect. */
     private boolean saysNo(Answered call) {
-        return call.answer.isEmpty()
-                && !effective.contains(call)
-                && effective.contains(new Answered(call.event, Optional.of(true)));
+        return call.answer.isEmpty() && !effective.contains(call);
     }
 
     /**

@@ -48,6 +48,10 @@ final class Interleaving {
                 .takeWhile(line -> line.startsWith("|"))
                 .toList();
         int middle = table.get(1).indexOf('|', 1);
+        if (table.stream().anyMatch(row -> row.length() < middle + 2)) {
+            // The text of a value has several lines.
+            return message.lines().toList();
+        }
         List<String[]> rows = new ArrayList<>();
         for (String row : table) {
             if (!row.startsWith("| --")

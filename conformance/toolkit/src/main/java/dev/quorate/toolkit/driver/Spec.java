@@ -207,8 +207,8 @@ public final class Spec {
      * <p>To refuse, a method changes nothing. If it returns something, it must also say so: with an exception, with
      * {@code false}, or with an empty result. If the spec gives the result, the last two refuse only an action that
      * would change what {@code state()} shows. An exception such as {@link NullPointerException}, {@link
-     * IndexOutOfBoundsException} or {@link UnsupportedOperationException} is a failure. Because of another thread, a
-     * method may only refuse if it says so, and not with a result that means success.
+     * IndexOutOfBoundsException} or {@link UnsupportedOperationException} is a failure. During a race, a
+     * method may only refuse because of the other thread if it says so, and not with a result that means success.
      *
      * <p>If {@code state()} does not show the effect of a void method, a refusal may excuse a later mistake. The check
      * tries to rule that out with further calls, but a method that returns a {@code boolean} leaves no doubt.
@@ -341,8 +341,7 @@ public final class Spec {
         if (!code.notCompared().isEmpty()) {
             throw new BadInputException("""
                     underThreads() with asRefinement() needs all variables, but %s.state() leaves out %s.
-                    A lost update could pass for a refusal. Add what is missing to state(). Or drop asRefinement(), and write
-                    in the spec when the code may refuse""".formatted(code.name(), String.join(", ", code.notCompared())));
+                    A lost update could pass for a refusal. Add what is missing to state()""".formatted(code.name(), String.join(", ", code.notCompared())));
         }
     }
 

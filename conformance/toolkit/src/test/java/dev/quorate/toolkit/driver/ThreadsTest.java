@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -972,13 +973,146 @@ class ThreadsTest {
                 return new State(held, used.get());
             }
         }
-        spec(folder, """
+        String pool = """
                 VARIABLES held, used
                 Init == held = {} /\\ used = 0
-                Acquire(slot) == slot \\notin held /\\ held' = held \\cup {slot} /\\ used' = used + 1
+                Take(slot) == held' = held \\cup {slot} /\\ used' = used + 1
+                Acquire(slot) == slot \\notin held /\\ %s
                 Release(slot) == held' = held \\ {slot} /\\ used' = used - 1
                 Next == (\\E slot \\in 1..4 : Acquire(slot)) \\/ (\\E slot \\in held : Release(slot))
-                """).asRefinement().underThreads().isFollowedBy(Pool::new);
+                """;
+        spec(folder, pool.formatted("Take(slot)")).asRefinement().underThreads().isFollowedBy(Pool::new);
+        String mayRefuse = "(Take(slot) \\/ UNCHANGED <<held, used>>)\nAcquireResult(slot) == slot \\in held'";
+        spec(folder, pool.formatted(mayRefuse))
+                .choosingIn("acquire")
+                .underThreads()
+                .isFollowedBy(Pool::new);
+    }
+
+    @Test
+    @Tag("full")
+    void aRefinementMayRefuseACallThatHasNoEffectForOneThread() {
+        class Maximum {
+            record State(int x) {}
+
+            private final AtomicBoolean isBusy = new AtomicBoolean();
+            private int x;
+
+            Optional<String> raise(int value) {
+                if (isBusy.getAndSet(true)) {
+                    return Optional.empty();
+                }
+                x = Math.max(x, value);
+                isBusy.set(false);
+                return Optional.of("receipt");
+            }
+
+            State state() {
+                return new State(x);
+            }
+        }
+        spec(folder, """
+                VARIABLE x
+                Init == x = 0
+                Raise(v) == x' = IF v > x THEN v ELSE x
+                Next == \\E v \\in 1..6 : Raise(v)
+                """)
+                .asRefinement()
+                .ignoringResultOf("raise")
+                .underThreads()
+                .isFollowedBy(Maximum::new);
+    }
+
+    @Test
+    @Tag("full")
+    void aCallIsNotRepeatedWhenItsArgumentIsGone() {
+        class Cache {
+            record State(Set<Integer> keys) {}
+
+            private final Map<Integer, Integer> values = new HashMap<>();
+
+            synchronized void put(int key) {
+                values.put(key, 10 * key);
+            }
+
+            synchronized void evict(int key) {
+                if (values.size() == 2) {
+                    values.remove(key);
+                }
+            }
+
+            synchronized int take(int key) {
+                return values.remove(key);
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(values.keySet()));
+            }
+        }
+        spec(folder, """
+                VARIABLE keys
+                Init == keys = {}
+                Put(k) == keys' = keys \\cup {k}
+                Evict(k) == keys' = keys \\ {k}
+                Take(k) == keys' = keys \\ {k}
+                TakeResult(k) == 10 * k
+                Next == (\\E k \\in 1..2 : Put(k)) \\/ (\\E k \\in keys : Evict(k) \\/ Take(k))
+                """).asRefinement().underThreads().isFollowedBy(Cache::new);
+    }
+
+    @Test
+    @Tag("full")
+    void aResultWithSeveralLinesDoesNotBreakTheReport() {
+        record Receipt(String text) {}
+        class Printing {
+            private final UnlockedCounter counter = new UnlockedCounter();
+
+            Receipt inc() {
+                counter.inc();
+                return new Receipt("a\n|b");
+            }
+
+            UnlockedCounter.State state() {
+                return counter.state();
+            }
+        }
+        Spec spec = spec(folder, COUNTER).ignoringResultOf("inc").underThreads();
+        assertHas("Inc at the same time as Inc", failure(spec, Printing::new));
+    }
+
+    @Test
+    @Tag("full")
+    void waitingForAMessageThatAnotherCallHasTakenEndsUndecided() {
+        class Mailbox {
+            record State(Set<Integer> msgs) {}
+
+            private final Set<Integer> msgs = new HashSet<>();
+
+            synchronized void send(int message) {
+                msgs.add(message);
+                notifyAll();
+            }
+
+            synchronized void receive(int message) throws InterruptedException {
+                while (!msgs.remove(message)) {
+                    wait();
+                }
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(msgs));
+            }
+        }
+        Spec spec = spec(folder, """
+                VARIABLE msgs
+                Init == msgs = {}
+                Send(m) == msgs' = msgs \\cup {m}
+                Receive(m) == msgs' = msgs \\ {m}
+                Next == (\\E m \\in 1..2 : Send(m)) \\/ (\\E m \\in msgs : Receive(m))
+                """).underThreads();
+        assertHas(
+                "taken away the argument",
+                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Mailbox::new)));
     }
 
     @Test
