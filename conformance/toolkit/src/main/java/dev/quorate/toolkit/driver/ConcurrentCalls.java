@@ -283,10 +283,11 @@ final class ConcurrentCalls {
         if (!contest.isMisused(hung)) {
             return hanging;
         }
-        return new BadInputException("""
+        return new BadInputException(
+                """
                 cannot tell whether %s is right when two threads call it: %s.
-                One call has taken away the argument of another. Let the method of your test refuse it, and not wait.
-                The last calls were: %s""".formatted(setting.code().name(), what, Divergence.last(hanging.events())));
+                One call may have taken away the argument of another. Let the method of your test refuse it, and not wait.
+                The last calls were: %s""".formatted(setting.code().name(), hanging.getMessage(), Divergence.last(hanging.events())));
     }
 
     /** Lincheck does one check at a time. A call that hangs in an earlier one would make this one wait for ever. */

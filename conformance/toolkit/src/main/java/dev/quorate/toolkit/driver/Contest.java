@@ -63,7 +63,7 @@ final class Contest {
 
     private boolean mayHaveTwoWinners;
 
-    /** The last run that was given an impossible argument on purpose, or null. */
+    /** The last run that may have been given an impossible argument on purpose, or null. */
     private volatile Run misused;
 
     /**
@@ -205,7 +205,7 @@ final class Contest {
         return true;
     }
 
-    /** Whether one call has taken away the argument of another in this run. Then the code may do anything. */
+    /** Whether one call may have taken away the argument of another in this run. Then the code may do anything. */
     boolean isMisused(Run run) {
         return run == misused;
     }
@@ -240,6 +240,9 @@ final class Contest {
      * @return what went wrong, if anything
      */
     Optional<Divergence> judge(Run run, List<Made> one, List<Made> other) {
+        if (!impossible.isEmpty()) {
+            misused = run;
+        }
         try {
             Set<State> start = run.position();
             run.resume(ends(run, one, other), () -> unexplained(one, other));

@@ -1080,6 +1080,14 @@ class ThreadsTest {
         assertHas("Inc at the same time as Inc", failure(spec, Printing::new));
     }
 
+    private static final String MESSAGES = """
+            VARIABLE msgs
+            Init == msgs = {}
+            Send(m) == msgs' = msgs \\cup {m}
+            Receive(m) == msgs' = msgs \\ {m}
+            Next == (\\E m \\in 1..2 : Send(m)) \\/ (\\E m \\in msgs : Receive(m))
+            """;
+
     @Test
     @Tag("full")
     void waitingForAMessageThatAnotherCallHasTakenEndsUndecided() {
@@ -1103,16 +1111,45 @@ class ThreadsTest {
                 return new State(Set.copyOf(msgs));
             }
         }
-        Spec spec = spec(folder, """
-                VARIABLE msgs
-                Init == msgs = {}
-                Send(m) == msgs' = msgs \\cup {m}
-                Receive(m) == msgs' = msgs \\ {m}
-                Next == (\\E m \\in 1..2 : Send(m)) \\/ (\\E m \\in msgs : Receive(m))
-                """).underThreads();
+        Spec spec = spec(folder, MESSAGES).underThreads();
         assertHas(
                 "taken away the argument",
                 assertThrows(BadInputException.class, () -> spec.isFollowedBy(Mailbox::new)));
+    }
+
+    @Test
+    @Tag("full")
+    void aHangAfterAMessageWasTakenTwiceEndsUndecided() {
+        class Counting {
+            record State(Set<Integer> msgs) {}
+
+            private final Set<Integer> msgs = new HashSet<>();
+            private int unread;
+
+            synchronized void send(int message) {
+                if (msgs.add(message)) {
+                    unread++;
+                    notifyAll();
+                }
+            }
+
+            /** Trusts that the message is there. */
+            synchronized void receive(int message) throws InterruptedException {
+                while (msgs.contains(message) && unread <= 0) {
+                    wait();
+                }
+                msgs.remove(message);
+                unread--;
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(msgs));
+            }
+        }
+        Spec spec = spec(folder, MESSAGES).underThreads();
+        assertHas(
+                "taken away the argument",
+                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Counting::new)));
     }
 
     @Test
