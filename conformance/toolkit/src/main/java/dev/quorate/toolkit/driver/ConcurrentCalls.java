@@ -157,7 +157,7 @@ final class ConcurrentCalls {
     ConcurrentCalls(Run.Setting setting, List<Place> reached, String title) {
         this.setting = setting;
         this.title = title;
-        races = new Races(setting.moves(), setting.mayRefuse(), reached);
+        races = new Races(setting.moves(), reached);
         best = races.best(MOST_RACES, kind -> kind != Races.Kind.DISABLED);
     }
 
@@ -287,6 +287,7 @@ final class ConcurrentCalls {
                 """
                 cannot tell whether %s is right when two threads call it: %s.
                 One call may have taken away the argument of another. Let the method of your test refuse it, and not wait.
+                If it does so already, the threads may have left a lock behind.
                 The last calls were: %s""".formatted(setting.code().name(), hanging.getMessage(), Divergence.last(hanging.events())));
     }
 
@@ -509,6 +510,10 @@ final class ConcurrentCalls {
         acceptingAlone.addAll(contest.accepting());
         List<Made> calls = Stream.concat(one.stream(), other.stream()).toList();
         calls.forEach(call -> acceptingInRaces.addAll(contest.accepted(call.event(), call.reply())));
+        if (calls.size() > 2 && !contest.keepsArguments(one, other)) {
+            abandon();
+            return true;
+        }
         Optional<Divergence> wrong = contest.judge(run, one, other);
         if (wrong.isEmpty()) {
             if (undecided == null && contest.mayHaveTwoWinners()) {

@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
 import java.lang.reflect.Method;
@@ -146,15 +147,21 @@ final class Contest {
      */
     boolean rehearse(Consumer<Object> used) {
         for (List<Event> order : orders(race.one(), race.other())) {
-            try (Run run = new Run(setting, race.place().initial())) {
+            Run run = new Run(setting, race.place().initial());
+            try (run) {
                 run.walkTo(race.place());
-                if (!copes(run, order)) {
-                    return false;
-                }
+                order.forEach(event -> learn(run, event));
                 used.accept(run.instance());
-                if (!impossible.contains(order)) {
+                if (isMisused(run)) {
+                    impossible.add(order);
+                } else {
                     repeat(run, afterwards);
                 }
+            } catch (Divergence | BadInputException e) {
+                if (!isMisused(run)) {
+                    throw e;
+                }
+                return false;
             }
         }
         return true;
@@ -168,41 +175,29 @@ final class Contest {
         }
     }
 
-    private boolean copes(Run run, List<Event> order) {
-        for (Event event : order) {
-            if (!run.isPossible(event)) {
-                misused = run;
-            }
-            boolean mayBeDisabled = !run.isExpected(event);
-            Set<State> before = run.position();
-            Set<State> known = rehearsed.computeIfAbsent(event, key -> new HashSet<>());
-            if (before.size() == 1) {
-                known.addAll(before);
-            }
-            try {
-                Run.Outcome outcome = run.step(event);
-                Answered call = answered(event, run.lastReply());
-                if (mayBeDisabled) {
-                    whereDisabled.computeIfAbsent(event, key -> new HashSet<>()).add(call.answer);
-                }
-                if (Collections.disjoint(before, run.position())) {
-                    effective.add(call);
-                }
-                accepting.addAll(accepted(event, run.lastReply()));
-                if (outcome == Run.Outcome.REFUSED) {
-                    ignored.add(call);
-                }
-            } catch (Divergence e) {
-                if (!isMisused(run)) {
-                    throw e;
-                }
-                return false;
-            }
+    /** Makes a call of the rehearsal, and notes what its answer means. */
+    private void learn(Run run, Event event) {
+        if (!run.isPossible(event)) {
+            misused = run;
         }
-        if (isMisused(run)) {
-            impossible.add(order);
+        boolean mayBeDisabled = !run.isExpected(event);
+        Set<State> before = run.position();
+        Set<State> known = rehearsed.computeIfAbsent(event, key -> new HashSet<>());
+        if (before.size() == 1) {
+            known.addAll(before);
         }
-        return true;
+        Run.Outcome outcome = run.step(event);
+        Answered call = answered(event, run.lastReply());
+        if (mayBeDisabled) {
+            whereDisabled.computeIfAbsent(event, key -> new HashSet<>()).add(call.answer);
+        }
+        if (Collections.disjoint(before, run.position())) {
+            effective.add(call);
+        }
+        accepting.addAll(accepted(event, run.lastReply()));
+        if (outcome == Run.Outcome.REFUSED) {
+            ignored.add(call);
+        }
     }
 
     /** Whether one call may have taken away the argument of another in this run. Then the code may do anything. */
@@ -231,6 +226,22 @@ final class Contest {
 
     private static List<Event> before(Event first, List<Event> rest) {
         return Stream.concat(Stream.of(first), rest.stream()).toList();
+    }
+
+    /**
+     * Whether each call has had its argument, in each order that fits the replies before it. What was not acquired cannot
+     * be released. A rehearsal need not show that, because the code may refuse or choose differently with two threads.
+     */
+    boolean keepsArguments(List<Made> one, List<Made> other) {
+        List<Made> doubtful = new ArrayList<>();
+        BiFunction<Set<State>, Made, Set<State>> step = (from, call) -> {
+            if (!moves.isSurelyPossible(from, call.event)) {
+                doubtful.add(call);
+            }
+            return after(from, call);
+        };
+        explain(race.place().position, step, one, 0, other, 0);
+        return doubtful.isEmpty();
     }
 
     /**
@@ -276,7 +287,7 @@ final class Contest {
         if (!hasResult || !canRepeat || isRehearsed(call, state)) {
             return mayBeTooLate(call);
         } else if (!run.isPossible(call.event)) {
-            return false;
+            return whereDisabled.containsKey(call.event) && mayBeTooLate(call);
         }
         run.step(call.event);
         return results.answer(call.event, run.lastReply()).equals(results.answer(call.event, call.reply));
@@ -338,9 +349,7 @@ final class Contest {
 
     /** The states at the end of each order of the calls that the spec explains. */
     private Set<State> ends(Run run, List<Made> one, List<Made> other) {
-        BiFunction<Set<State>, Made, Set<State>> step =
-                (from, call) -> after(from, call, state -> !isRehearsed(call, state) || mayBeTooLate(call));
-        Set<State> ends = explain(run.position(), step, one, 0, other, 0);
+        Set<State> ends = explain(run.position(), this::after, one, 0, other, 0);
         if (ends.isEmpty()) {
             throw new Divergence(unexplained(one, other), UNEXPLAINED, run);
         }
@@ -376,6 +385,11 @@ final class Contest {
             ends.addAll(explain(step.apply(position, other.get(j)), step, one, i, other, j + 1));
         }
         return ends;
+    }
+
+    /** The states after a call. Where one thread has not made it, any answer may be a refusal. */
+    private Set<State> after(Set<State> position, Made call) {
+        return after(position, call, state -> !isRehearsed(call, state) || mayBeTooLate(call));
     }
 
     /**

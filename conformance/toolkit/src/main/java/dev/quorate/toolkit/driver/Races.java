@@ -68,7 +68,6 @@ final class Races {
     private record Move(Event event, Set<State> after, Set<Event> enabledAfter, Effect effect) {}
 
     private final Moves moves;
-    private final boolean mayRefuse;
     private final Random random = new Random(0);
     private final Map<Group, List<Race>> groups = new LinkedHashMap<>();
     private int pairs;
@@ -76,9 +75,8 @@ final class Races {
     /** They have a limit of their own. Otherwise, they would end the search before it has seen a rare action. */
     private int disabledPairs;
 
-    Races(Moves moves, boolean mayRefuse, List<Place> reached) {
+    Races(Moves moves, List<Place> reached) {
         this.moves = moves;
-        this.mayRefuse = mayRefuse;
         List<Place> places = new ArrayList<>(reached);
         spread(places, Comparator.comparingInt(Place::depth));
         int end = moves.evaluated() + MOST_NEW_STATES;
@@ -171,11 +169,7 @@ final class Races {
             Race race = ranked.get(i).race;
             best.add(race);
             if (i % LONGER == LONGER - 1) {
-                List<Event> one = longer(race.place, race.one);
-                List<Event> other = longer(race.place, race.other);
-                if (Contest.orders(one, other).stream().allMatch(order -> keepsArguments(race.place, order))) {
-                    best.add(new Race(race.place, race.kind, one, other));
-                }
+                best.add(new Race(race.place, race.kind, longer(race.place, race.one), longer(race.place, race.other)));
             }
         }
         return best;
@@ -204,21 +198,6 @@ final class Races {
         if (list.size() > 1) {
             Collections.swap(list, 1, list.indexOf(Collections.max(list.subList(1, list.size()), depth)));
         }
-    }
-
-    /**
-     * Whether each call has its argument, whatever the code chooses or refuses before it. What was not acquired cannot be
-     * released. A rehearsal would not show that, because the code may refuse only with two threads.
-     */
-    private boolean keepsArguments(Place place, List<Event> calls) {
-        Set<State> position = place.position;
-        for (Event call : calls) {
-            if (!moves.isSurelyPossible(position, call)) {
-                return false;
-            }
-            position = Moves.union(moves.after(position, call), mayRefuse ? position : Set.of());
-        }
-        return true;
     }
 
     /** A call, and one that is enabled after it. */

@@ -339,7 +339,7 @@ final class Run implements AutoCloseable {
         setting.watch.begin(this);
         try {
             closeOnce();
-        } catch (Exception e) {
+        } catch (Exception | AssertionError e) {
             // If the spec has an action Close, it may be disabled now.
             if (!setting.code.hasAction("close")) {
                 throw thrown("close()", e);

@@ -187,6 +187,9 @@ public final class Spec {
      * or for one thread. If one thread may never have been in that state, another answer ends the test undecided. There,
      * a result counts only if the call returns it again afterwards.
      *
+     * <p>One call may take away the argument of the other, as when both receive the same message. If the code refuses
+     * that for one thread, it must also do so for two. If it trusts its argument, the pair is left out.
+     *
      * <p>The calls are pairs from the states that the code has reached; at least one of them is enabled. Pairs that
      * interfere in the spec come first: they disable each other, do not commute, or change the same variable. This is a
      * test, not a check: it tries up to 2,000 pairs and about 12,000 interleavings, or 16,000 if the code has a long

@@ -1153,6 +1153,74 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
+    void aMessageThatWasTakenTwiceMayMakeCloseFail() {
+        class Closing implements AutoCloseable {
+            record State(Set<Integer> msgs) {}
+
+            private final Set<Integer> msgs = new HashSet<>();
+            private int unread;
+
+            synchronized void send(int message) {
+                unread += msgs.add(message) ? 1 : 0;
+            }
+
+            synchronized void receive(int message) {
+                msgs.remove(message);
+                unread--;
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(msgs));
+            }
+
+            @Override
+            public synchronized void close() {
+                assertEquals(msgs.size(), unread);
+            }
+        }
+        spec(folder, MESSAGES).underThreads().isFollowedBy(Closing::new);
+    }
+
+    @Test
+    @Tag("full")
+    void findsARaceWithTwoCallsOfWhichTheFirstGivesTheSecondItsArgument() {
+        class Fencing {
+            record State(Set<Integer> holders, int token) {}
+
+            private final AtomicInteger owner = new AtomicInteger();
+            private volatile int token;
+
+            /** Meanwhile, another client may have had the lock, and the same token. */
+            boolean acquire(int client) {
+                int next = token + 1;
+                if (next > 5 || !owner.compareAndSet(0, client)) {
+                    return false;
+                }
+                token = next;
+                return true;
+            }
+
+            boolean release(int client) {
+                return owner.compareAndSet(client, 0);
+            }
+
+            State state() {
+                return new State(owner.get() == 0 ? Set.of() : Set.of(owner.get()), token);
+            }
+        }
+        Spec lock = spec(folder, """
+                VARIABLES holders, token
+                Init == holders = {} /\\ token = 0
+                Acquire(c) == holders = {} /\\ token < 5 /\\ holders' = {c} /\\ token' = token + 1
+                Release(c) == holders' = {} /\\ UNCHANGED token
+                Next == (\\E c \\in 1..3 : Acquire(c)) \\/ (\\E c \\in holders : Release(c))
+                """).underThreads();
+        assertHas("when two threads call it", failure(lock, Fencing::new));
+        assertHas("when two threads call it", failure(lock.asRefinement(), Fencing::new));
+    }
+
+    @Test
     void aRefinementMayRefuseWithNullWhereFalseMeansSuccess() {
         class Busy {
             record State(int x) {}
