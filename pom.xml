@@ -24,43 +24,43 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same inputs give the same jar. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <asm.version>9.10.1</asm.version>
-    <archunit.version>1.5.0</archunit.version>
-    <axe-core.version>4.11.1</axe-core.version>
-    <common-protos.version>2.64.1</common-protos.version>
+    <asm.version>9.11.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
+    <axe-core.version>4.14.1</axe-core.version>
+    <common-protos.version>2.85.0</common-protos.version>
     <edn.version>0.7.1</edn.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <fastutil.version>8.5.18</fastutil.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <fastutil.version>8.5.19</fastutil.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
-    <guava.version>33.7.2-jre</guava.version>
-    <jackson.version>2.22.4</jackson.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
     <jol.version>0.17</jol.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <lincheck.version>3.7</lincheck.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-    <pitest.version>1.30.0</pitest.version>
+    <pitest.version>1.30.2</pitest.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>3.25.8</protobuf.version>
-    <record-builder.version>47</record-builder.version>
-    <selenium.version>4.53.0</selenium.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <record-builder.version>53</record-builder.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <!--
       Most tests are short: the optimizing compiler costs them more than it saves. Without it, the JVM would keep too
       little room for compiled code. checks.jvm of the launcher explains the options for memory. Netty encrypts
@@ -200,7 +200,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.51.0</version>
+        <version>${errorprone.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.j2objc</groupId>
@@ -215,19 +215,11 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-core</artifactId>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.dataformat</groupId>
-        <artifactId>jackson-dataformat-yaml</artifactId>
-        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -281,6 +273,7 @@
         <version>${fastutil.version}</version>
       </dependency>
       <dependency>
+        <!-- From 1.10 on, it prints a message of its own into the output of each run. -->
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
@@ -344,22 +337,18 @@
         <version>${zookeeper.version}</version>
       </dependency>
       <dependency>
-        <!-- Changes two of TLC's classes as they are loaded, and plants bugs; the version that JaCoCo brings. -->
+        <!-- Changes two of TLC's classes as they are loaded, and plants bugs. JaCoCo, PIT and Lincheck bring it, too. -->
         <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-commons</artifactId>
+        <artifactId>asm-bom</artifactId>
         <version>${asm.version}</version>
-      </dependency>
-      <dependency>
-        <!-- PIT and Lincheck want different versions. -->
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-util</artifactId>
-        <version>${asm.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <!-- The parts of Lincheck want different versions of this and the next one. -->
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-stdlib</artifactId>
-        <version>2.2.0</version>
+        <version>2.5.0</version>
       </dependency>
       <dependency>
         <groupId>org.jetbrains</groupId>
@@ -407,9 +396,10 @@
     <pluginManagement>
       <plugins>
         <plugin>
+          <!-- Later versions warn at each use of bsh-property. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
@@ -417,7 +407,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
@@ -429,7 +419,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <execution>
               <!-- For the launcher. The time of this file tells it when the module was built. -->
@@ -448,15 +438,15 @@
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -471,15 +461,15 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.7.0</version>
           <configuration>
             <includes>
               <include>**/*Test.java</include>
@@ -510,7 +500,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <!-- Mutants of code that has no spec, for `quorate mutants`. Each module that has such code names its tests. -->
@@ -537,7 +527,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <!-- It also removes unused imports. -->
@@ -565,7 +555,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>environment</id>
@@ -575,9 +565,13 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Quorate needs a JDK of version 17 or later.</message>
+                  <version>[25,)</version>
+                  <message>Quorate needs a JDK of version 25 or later.</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Quorate needs Maven 3.10 or later.</message>
+                </requireMavenVersion>
                 <dependencyConvergence/>
                 <requirePluginVersions/>
               </rules>
@@ -642,7 +636,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -674,7 +668,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
+            <version>1.10.2</version>
             <executions>
               <execution>
                 <id>flatten</id>
@@ -755,7 +749,7 @@
           <name>env.CI</name>
         </property>
         <!-- The formatter and Error Prone use the compiler's internals, which have changed in JDK 27. -->
-        <jdk>[17,27)</jdk>
+        <jdk>[25,27)</jdk>
       </activation>
       <properties>
         <lint.compiler>javac-with-errorprone</lint.compiler>
@@ -795,7 +789,7 @@
                   <!-- The version of plexus-compiler that the plugin uses. -->
                   <groupId>org.codehaus.plexus</groupId>
                   <artifactId>plexus-compiler-javac-errorprone</artifactId>
-                  <version>2.15.0</version>
+                  <version>2.16.2</version>
                 </dependency>
                 <dependency>
                   <groupId>com.google.errorprone</groupId>

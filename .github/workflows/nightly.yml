@@ -16,9 +16,10 @@ jobs:
       LANG: C.UTF-8
     timeout-minutes: 240
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends git maven openjdk-17-jdk procps
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git procps unzip
       - uses: actions/checkout@v6.0.2
       - run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/java
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/full
 
@@ -33,11 +34,7 @@ jobs:
       PROTOCOL: ${{ matrix.protocol }}
     steps:
       - uses: actions/checkout@v6.0.2
-      - uses: actions/setup-java@v5.6.0
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/java
       # The number of the run is a new seed each night. A failure prints the command that repeats it.
       - run: ./quorate simulate "$PROTOCOL-complete" --walk --seed "$GITHUB_RUN_ID" --steps 10000000
       - run: ./quorate simulate "$PROTOCOL" --replicas --seed "$GITHUB_RUN_ID" --steps 300000

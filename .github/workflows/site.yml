@@ -18,11 +18,7 @@ jobs:
     environment: github-pages
     steps:
       - uses: actions/checkout@v6.0.2
-      - uses: actions/setup-java@v5.6.0
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/java
       - run: ./quorate course --no-open target/site
       - uses: actions/upload-pages-artifact@v3
         with:

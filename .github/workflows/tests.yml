@@ -14,26 +14,21 @@ jobs:
       LANG: C.UTF-8
     timeout-minutes: 90
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends git maven openjdk-17-jdk procps
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git procps unzip
       - uses: actions/checkout@v6.0.2
       - run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/java
       - run: .ci/run
 
-  # The README's two commands, as a user with a recent JDK runs them.
-  jdk-25:
+  # The README's two commands, as a user runs them.
+  readme:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6.0.2
-      - uses: actions/setup-java@v5.6.0
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/java
       - run: env -u CI ./quorate verify
       - run: env -u CI mvn -B verify
-      # What Lincheck sees depends on the JDK.
-      - run: env -u CI mvn -B verify -Plong -pl :quorate-toolkit -am -Dalone -Dtest=ThreadsTest -Dsurefire.failIfNoSpecifiedTests=false
 
   # Its bash is from 2007, and its tools are BSD's.
   macos:
@@ -41,10 +36,7 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v6.0.2
-      - uses: actions/setup-java@v5.6.0
-        with:
-          distribution: temurin
-          java-version: 17
+      - uses: ./.github/actions/java
       - run: /bin/bash quorate demo
       - name: A second command builds nothing
         run: /bin/bash quorate show raft 2> errors && ! grep . errors

@@ -12,7 +12,7 @@
   <description>The protocol cores as JavaScript, for "What if?" on the page of a trace; and the course</description>
 
   <properties>
-    <commonmark.version>0.27.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <teavm.version>0.16.0</teavm.version>
   </properties>
 

@@ -17,7 +17,7 @@
       <artifactId>quorate-suite</artifactId>
     </dependency>
     <dependency>
-      <!-- Another version takes other steps, so a proof may no longer fit its limit. -->
+      <!-- Another version takes other steps, so a proof may no longer fit its limit. 5.3.3 does not load on Debian 12. -->
       <groupId>tools.aqua</groupId>
       <artifactId>z3-turnkey</artifactId>
       <version>4.14.1</version>

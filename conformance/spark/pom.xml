@@ -66,7 +66,7 @@
       <plugin>
         <!-- The one jar that executors get, and that spark-submit runs. -->
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <phase>${bundle.phase}</phase>

@@ -154,20 +154,20 @@
           <!-- Parses the command line of zkCli. -->
           <groupId>commons-cli</groupId>
           <artifactId>commons-cli</artifactId>
-          <version>1.5.0</version>
+          <version>1.11.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <!-- ZooKeeper's server, which is the oracle, needs these two. -->
           <groupId>io.dropwizard.metrics</groupId>
           <artifactId>metrics-core</artifactId>
-          <version>4.1.12.1</version>
+          <version>4.2.40</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.xerial.snappy</groupId>
           <artifactId>snappy-java</artifactId>
-          <version>1.1.10.5</version>
+          <version>1.1.10.13</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -179,7 +179,7 @@
         <dependency>
           <groupId>org.hamcrest</groupId>
           <artifactId>hamcrest</artifactId>
-          <version>2.2</version>
+          <version>3.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>

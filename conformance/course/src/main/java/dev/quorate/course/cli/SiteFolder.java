@@ -75,7 +75,7 @@ final class SiteFolder {
             }
         }
         try {
-            Path draft = Files.createTempDirectory(Files.createDirectories(existingOrNew()), LIST);
+            Path draft = Files.createTempDirectory(Files.createDirectories(folder), LIST);
             try {
                 for (Map.Entry<String, byte[]> file : files.entrySet()) {
                     Files.write(inItsFolder(draft.resolve(file.getKey())), file.getValue());
@@ -94,11 +94,6 @@ final class SiteFolder {
     private static String reason(IOException e) {
         String reason = e instanceof FileSystemException failure ? failure.getReason() : e.getMessage();
         return e instanceof AccessDeniedException ? " (Permission denied)" : reason == null ? "" : " (" + reason + ")";
-    }
-
-    /** Before Java 19, {@code createDirectories} refuses a symbolic link to a folder. */
-    private Path existingOrNew() throws IOException {
-        return Files.exists(folder) ? folder.toRealPath() : folder;
     }
 
     private void replace(Path draft, Set<String> names) throws IOException {

@@ -60,8 +60,10 @@ final class ExerciseCommand implements Callable<Integer> {
             return Status.OK.exitStatus();
         }
         // If the file is missing from the start, judge() says what to do.
-        boolean repeats = watches && Files.exists(exercise.submission());
-        while (repeats) {
+        if (!watches || !Files.exists(exercise.submission())) {
+            return judge(exercise).exitStatus();
+        }
+        while (true) {
             FileTime judged = saved(exercise);
             try {
                 judge(exercise);
@@ -74,7 +76,6 @@ final class ExerciseCommand implements Callable<Integer> {
                 Thread.sleep(POLL_MILLIS);
             }
         }
-        return judge(exercise).exitStatus();
     }
 
     private static FileTime saved(Exercise exercise) {

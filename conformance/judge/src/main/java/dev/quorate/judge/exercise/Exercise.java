@@ -98,10 +98,8 @@ public record Exercise(Path folder) {
             files.getJavaFileObjects(own.filter(Exercise::isOwn).sorted().toArray(Path[]::new))
                     .forEach(sources::add);
             // We add a step limit to the classes, and cannot read those of a JDK that is newer than our libraries.
-            List<String> release = Runtime.version().feature() > 27 ? List.of("--release", "25") : List.of();
-            List<String> options = new ArrayList<>(
-                    List.of("-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path")));
-            options.addAll(release);
+            List<String> options = List.of(
+                    "--release", "25", "-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path"));
             if (!compiler.getTask(messages, classes, null, options, null, sources)
                     .call()) {
                 throw new BadInputException(messages.toString().stripTrailing());

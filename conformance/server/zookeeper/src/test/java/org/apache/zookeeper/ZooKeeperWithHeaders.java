@@ -31,15 +31,18 @@ public final class ZooKeeperWithHeaders extends ZooKeeper {
 
     @Override
     ClientCnxn createConnection(
-            String root,
             HostProvider servers,
             int timeout,
+            long newSessionTimeout,
             ZKClientConfig config,
             Watcher watcher,
             ClientCnxnSocket socket,
+            long session,
+            byte[] password,
             boolean canBeReadOnly)
             throws IOException {
-        return new ClientCnxn(root, servers, timeout, config, watcher, socket, canBeReadOnly) {
+        return new ClientCnxn(
+                servers, timeout, newSessionTimeout, config, watcher, socket, session, password, canBeReadOnly) {
             @Override
             public Packet queuePacket(
                     RequestHeader request,

@@ -7,6 +7,7 @@ import dev.quorate.checker.verdict.Failure;
 import dev.quorate.toolkit.driver.Contest.Made;
 import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
+import java.io.IOException;
 import java.io.Serial;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -41,6 +42,7 @@ import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.RandomProvider;
 import org.jetbrains.lincheck.datastructures.verifier.Verifier;
+import org.objectweb.asm.ClassReader;
 
 /**
  * Calls the code from two threads at once. {@link Races} chooses the calls, Lincheck lets the threads take turns in
@@ -214,10 +216,11 @@ final class ConcurrentCalls {
      * @throws Divergence if the code fails even without a second thread
      */
     String check() {
-        if (Runtime.version().feature() > 17 && !isReflectionNative()) {
+        if (!isReflectionNative()) {
             throw new BadInputException("underThreads() would miss races: start this JVM with"
                     + " -Djdk.reflect.useNativeAccessorOnly=true, for example in Surefire's argLine");
         }
+        refuseIfAsmIsTooOld();
         // Otherwise, it warns about each record that it cannot look into.
         System.getProperties().putIfAbsent("lincheck.logLevel", "ERROR");
         // A new JVM warns of Lincheck's agent. If that is its first output, Surefire 3.6 fails, and so does the agent.
@@ -264,7 +267,7 @@ final class ConcurrentCalls {
     }
 
     /**
-     * Since Java 18, reflection goes through method handles (JEP 416), and Lincheck does not watch all that they call. The
+     * Reflection goes through method handles (JEP 416), and Lincheck does not watch all that they call. The
      * JVM reads its option only at the start, and may drop it one day. So this looks at a real call.
      */
     private static boolean isReflectionNative() {
@@ -274,6 +277,18 @@ final class ConcurrentCalls {
                             frame.isNativeMethod() && frame.getMethodName().equals("newInstance0"));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Lincheck does not watch a class that ASM cannot read, and so finds no race in it. */
+    private static void refuseIfAsmIsTooOld() {
+        try {
+            new ClassReader(Object.class.getName());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new BadInputException(
+                    "underThreads() would miss races: ASM cannot read the classes of Java %d. Use a newer org.ow2.asm:asm-bom"
+                            .formatted(Runtime.version().feature()),
+                    e);
         }
     }
 

@@ -196,7 +196,7 @@ public final class Spec {
      * loop. It prints what it has covered.
      *
      * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck:3.7} as a test dependency.
-     * After Java 17, start the JVM with {@code -Djdk.reflect.useNativeAccessorOnly=true}.
+     * Start the JVM with {@code -Djdk.reflect.useNativeAccessorOnly=true}.
      */
     public Spec underThreads() {
         return with(copy -> copy.usesThreads = true);

@@ -141,7 +141,7 @@ class ThreadsTest {
         }
     }
 
-    /** After Java 17, Lincheck sees such a method only with an option of the JVM. */
+    /** Lincheck sees such a method only with an option of the JVM. */
     @Test
     void aRaceInAMethodWithoutParametersIsFound() {
         Spec counter = spec(folder, COUNTER);

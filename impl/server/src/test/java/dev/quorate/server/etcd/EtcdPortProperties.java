@@ -104,7 +104,10 @@ class EtcdPortProperties {
         @Override
         public String toString() {
             return message.getDescriptorForType().getName() + " "
-                    + TextFormat.printer().shortDebugString(message).replaceAll("z{100,}", "z...");
+                    + TextFormat.printer()
+                            .emittingSingleLine(true)
+                            .printToString(message)
+                            .replaceAll("z{100,}", "z...");
         }
     }
 

@@ -17,8 +17,6 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.StressOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /**
  * Several threads use a mailbox at the same time. Checked with Lincheck.
@@ -27,9 +25,6 @@ import org.junit.jupiter.api.condition.JRE;
  */
 @Tag("races")
 class MailboxRaceTest {
-    /** With Lincheck 3.7 on JDK 25, a planted race was not found, so the check would be worthless. */
-    static final String NEWER = "Lincheck's mode for any code does not see all of it on newer JVMs";
-
     /** A mailbox that never gets full. */
     @Param(name = "item", gen = IntGen.class, conf = "1:3")
     public static class WithRoom {
@@ -127,7 +122,6 @@ class MailboxRaceTest {
 
     @Tag("long")
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aMailboxNeverExceedsItsCapacity() {
         Lincheck.runConcurrentTest(200, () -> {
             Mailbox<Integer> mailbox = new Mailbox<>(1, item -> 0);
@@ -137,7 +131,6 @@ class MailboxRaceTest {
 
     @Tag("long")
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aMailboxThatChecksBeforeItReservesIsFoundOut() {
         assertThrows(
                 LincheckAssertionError.class,
@@ -203,14 +196,12 @@ class MailboxRaceTest {
 
     @Tag("long")
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aWaitingThreadIsWoken() {
         Lincheck.runConcurrentTest(200, () -> handsOver(true));
     }
 
     @Tag("long")
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aTakerThatListensTooLateIsFoundOut() {
         assertThrows(LincheckAssertionError.class, () -> Lincheck.runConcurrentTest(200, () -> handsOver(false)));
     }

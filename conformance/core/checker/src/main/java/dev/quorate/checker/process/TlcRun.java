@@ -221,10 +221,8 @@ public final class TlcRun {
         command.addAll(flags());
         // Our corrections take room on the stack, and must not overflow it where plain TLC would not.
         command.add("-Xss4m");
-        if (Runtime.version().feature() >= 23) {
-            // TLC keeps fingerprints in off-heap memory. Newer JDKs would print a warning about that.
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        // TLC keeps fingerprints in off-heap memory. The JVM would print a warning about that.
+        command.add("--sun-misc-unsafe-memory-access=allow");
         command.add("-D" + TlcProcess.LIVENESS_AFTER + "=" + livenessAfter);
         command.add("-D" + TlcProcess.MOST_STATES + "=" + mostStates);
         options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));

@@ -2,7 +2,6 @@ package dev.quorate.suite.bugs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.checker.Repository;
 import java.io.IOException;
@@ -65,10 +64,6 @@ public class PlantedBugsTest {
         return layer == CoreLayer.MODEL_CHECK;
     }
 
-    protected boolean worksHere(Layer layer) {
-        return true;
-    }
-
     private boolean isOwn(Find find) {
         return BugCatalog.recording(find.bug, find.layer()).module().equals(source().module());
     }
@@ -110,7 +105,6 @@ public class PlantedBugsTest {
     @MethodSource("inCi")
     @Tag("long")
     protected void isStillFound(Find find) {
-        assumeTrue(worksHere(find.layer()), "not on this JDK");
         Optional<BugFinding> found = CHECKS.confirm(find.bug, find.known);
         assertTrue(found.isPresent(), () -> "not found any more: " + find);
         if (namesAProperty(find.layer())) {

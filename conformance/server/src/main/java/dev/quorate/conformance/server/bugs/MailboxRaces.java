@@ -14,13 +14,8 @@ import java.util.Optional;
 import org.jetbrains.lincheck.Lincheck;
 import org.jetbrains.lincheck.LincheckAssertionError;
 
-/**
- * Two threads add an item each to a mailbox, and a third one takes both. Lincheck has them take turns in many ways. It
- * needs Java 17: it misses races on newer versions.
- */
+/** Two threads add an item each to a mailbox, and a third one takes both. Lincheck has them take turns in many ways. */
 public final class MailboxRaces {
-    static final boolean WORKS = Runtime.version().feature() == 17;
-
     private static final int INTERLEAVINGS = 500;
 
     private MailboxRaces() {}

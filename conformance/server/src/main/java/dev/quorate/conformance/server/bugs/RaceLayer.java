@@ -1,6 +1,5 @@
 package dev.quorate.conformance.server.bugs;
 
-import dev.quorate.checker.model.BadInputException;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.suite.bugs.BugFinding;
 import dev.quorate.suite.bugs.BugSource;
@@ -28,10 +27,6 @@ record RaceLayer() implements BugSource.AddedLayer {
 
     @Override
     public Optional<BugFinding> find(KnownBug bug) {
-        if (!MailboxRaces.WORKS) {
-            throw new BadInputException(
-                    bug.name() + ": this search needs JDK 17; on newer ones, Lincheck misses races");
-        }
         try {
             return MailboxRaces.isRight(Optional.of(bug.plant()))
                     ? Optional.empty()

@@ -2,7 +2,6 @@ package dev.quorate.conformance.server.bugs;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.suite.bugs.BugCatalog;
@@ -30,16 +29,10 @@ class ServerBugsTest extends PlantedBugsTest {
         return super.namesAProperty(layer) || source().layers().contains(layer);
     }
 
-    @Override
-    protected boolean worksHere(Layer layer) {
-        return MailboxRaces.WORKS || !(layer instanceof RaceLayer);
-    }
-
     /** The other layers try the correct code with each find. This one takes too long for that. */
     @Test
     @Tag("full")
     void theCorrectMailboxHasNoRace() throws IOException, InterruptedException {
-        assumeTrue(MailboxRaces.WORKS, "needs JDK 17");
         assertTrue(MailboxRaces.isRight(Optional.empty()));
     }
 

@@ -30,7 +30,7 @@ class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
             case $1 in
-                --full-version) echo "openjdk 17.0.1" ;;
+                --full-version) echo "openjdk 25.0.1" ;;
                 -XX:ArchiveClassesAtExit=*) echo classes > "${1#*=}" ;;
                 *) echo "$@" ;;
             esac

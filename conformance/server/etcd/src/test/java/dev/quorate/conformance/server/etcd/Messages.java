@@ -63,6 +63,9 @@ final class Messages {
     /** A message on one line. Very long values are cut short. */
     static String text(Message message) {
         return message.getDescriptorForType().getName() + " "
-                + TextFormat.printer().shortDebugString(message).replaceAll("z{100,}", "z...");
+                + TextFormat.printer()
+                        .emittingSingleLine(true)
+                        .printToString(message)
+                        .replaceAll("z{100,}", "z...");
     }
 }
