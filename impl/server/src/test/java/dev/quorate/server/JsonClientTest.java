@@ -67,6 +67,8 @@ class JsonClientTest {
 
     @Test
     void itWatchesAKey() throws IOException {
+        // A server that is still starting refuses a watch, so that the client tries another. A read waits for it.
+        assertAnswer("'revision':'1'", "/v3/kv/range", "{'key':'YQ=='}");
         try (BufferedReader events = post("/v3/watch", "{'create_request':{'key':'YQ=='}}")) {
             assertNextLine("'created':true", events);
             assertAnswer("'revision':'2'", "/v3/kv/put", "{'key':'YQ==','value':'Yg=='}");
