@@ -71,44 +71,32 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Apply e) {
-            return apply(s, e.command(), e.premature());
-        } else if (event instanceof Event.Submit e) {
-            return submit(n, s, e.commands());
-        } else if (event instanceof Event.Resend) {
-            return resend(n, s);
-        } else if (event instanceof Event.Ask e) {
-            return ask(n, s, e.now(), e.signs(), e.wanted());
-        } else if (event instanceof Event.Interrupt) {
-            return interrupt(s);
-        } else if (event instanceof Event.Advance e) {
-            return advance(s, e.now(), e.applied());
-        } else if (event instanceof Event.Learn e) {
-            return learn(n, s, e.leader(), e.term());
-        } else if (event instanceof Event.Restart e) {
-            return restart(e.life());
-        } else if (event instanceof Event.Hear e) {
-            return hear(n, s, e.now(), e.view());
-        } else if (event instanceof Event.Confirmed e) {
-            return confirmed(n, s, e.confirm(), e.view());
-        } else if (event instanceof Event.Look e) {
-            return look(n, s, e.now(), e.view(), e.pause(), e.chores());
-        } else if (event instanceof Event.RecordSilence e) {
-            return recordSilence(n, s, e.now(), e.view());
-        }
-        return receive(n, s, ((Event.Receive) event).message());
+        return switch (event) {
+            case Event.Apply e -> apply(s, e.command(), e.premature());
+            case Event.Submit e -> submit(n, s, e.commands());
+            case Event.Resend _ -> resend(n, s);
+            case Event.Ask e -> ask(n, s, e.now(), e.signs(), e.wanted());
+            case Event.Interrupt _ -> interrupt(s);
+            case Event.Advance e -> advance(s, e.now(), e.applied());
+            case Event.Learn e -> learn(n, s, e.leader(), e.term());
+            case Event.Restart e -> restart(e.life());
+            case Event.Hear e -> hear(n, s, e.now(), e.view());
+            case Event.Confirmed e -> confirmed(n, s, e.confirm(), e.view());
+            case Event.Look e -> look(n, s, e.now(), e.view(), e.pause(), e.chores());
+            case Event.RecordSilence e -> recordSilence(n, s, e.now(), e.view());
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     /** Whether a decision takes effect. Every state machine asks this when it applies one. */
     public static boolean isValid(Decision d, View v) {
-        if (d instanceof TakeOver) {
-            return isNextKeeper(d, v);
-        } else if (d instanceof Checkpoint c) {
-            return isOfKeeper(d, v) && c.clock() > v.silences().clock();
-        } else if (d instanceof Renew r) {
-            return isOfKeeper(d, v) && isAnySilent(v, r.sessions());
-        }
-        return isOfKeeper(d, v) && (!(d instanceof Expire e) || hasStamp(v, e.session(), e.stamp()));
+        return switch (d) {
+            case TakeOver _ -> isNextKeeper(d, v);
+            case Checkpoint c -> isOfKeeper(d, v) && c.clock() > v.silences().clock();
+            case Renew r -> isOfKeeper(d, v) && isAnySilent(v, r.sessions());
+            case Expire e -> isOfKeeper(d, v) && hasStamp(v, e.session(), e.stamp());
+            default -> isOfKeeper(d, v);
+        };
     }
 
     /** Whether a leader has applied its own takeover, and no later one. */

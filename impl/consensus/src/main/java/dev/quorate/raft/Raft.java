@@ -55,17 +55,13 @@ public final class Raft implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Timeout) {
-            return timeout(n, s);
-        } else if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.command());
-        } else if (event instanceof Event.SendAppendEntries send) {
-            return sendAppendEntries(n, s, send.peer());
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Timeout _ -> timeout(n, s);
+            case Event.ClientRequest request -> clientRequest(n, s, request.command());
+            case Event.SendAppendEntries send -> sendAppendEntries(n, s, send.peer());
+            case Event.Restart _ -> restart(s);
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -291,14 +287,11 @@ public final class Raft implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof RequestVote request) {
-            return handleRequestVote(n, s, request);
-        } else if (m instanceof RequestVoteReply reply) {
-            return handleRequestVoteReply(n, s, reply);
-        } else if (m instanceof AppendEntries request) {
-            return handleAppendEntries(n, s, request);
-        } else {
-            return handleAppendEntriesReply(n, s, (AppendEntriesReply) m);
-        }
+        return switch (m) {
+            case RequestVote request -> handleRequestVote(n, s, request);
+            case RequestVoteReply reply -> handleRequestVoteReply(n, s, reply);
+            case AppendEntries request -> handleAppendEntries(n, s, request);
+            case AppendEntriesReply reply -> handleAppendEntriesReply(n, s, reply);
+        };
     }
 }

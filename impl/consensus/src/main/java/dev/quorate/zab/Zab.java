@@ -60,17 +60,13 @@ public final class Zab implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Elect election) {
-            return elect(n, s, election.leader());
-        } else if (event instanceof Event.Timeout) {
-            return timeout(s);
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.command());
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Elect election -> elect(n, s, election.leader());
+            case Event.Timeout _ -> timeout(s);
+            case Event.Restart _ -> restart(s);
+            case Event.ClientRequest request -> clientRequest(n, s, request.command());
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -304,25 +300,17 @@ public final class Zab implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof CEpoch hello) {
-            return handleCEpoch(n, s, hello);
-        } else if (m instanceof NewEpoch proposal) {
-            return handleNewEpoch(n, s, proposal);
-        } else if (m instanceof AckEpoch ack) {
-            return handleAckEpoch(n, s, ack);
-        } else if (m instanceof NewLeader leader) {
-            return handleNewLeader(n, s, leader);
-        } else if (m instanceof AckLeader ack) {
-            return handleAckLeader(n, s, ack);
-        } else if (m instanceof CommitLeader commit) {
-            return handleCommitLeader(s, commit);
-        } else if (m instanceof Propose proposal) {
-            return handlePropose(n, s, proposal);
-        } else if (m instanceof Ack ack) {
-            return handleAck(n, s, ack);
-        } else {
-            return handleCommit(s, (Commit) m);
-        }
+        return switch (m) {
+            case CEpoch hello -> handleCEpoch(n, s, hello);
+            case NewEpoch proposal -> handleNewEpoch(n, s, proposal);
+            case AckEpoch ack -> handleAckEpoch(n, s, ack);
+            case NewLeader leader -> handleNewLeader(n, s, leader);
+            case AckLeader ack -> handleAckLeader(n, s, ack);
+            case CommitLeader commit -> handleCommitLeader(s, commit);
+            case Propose proposal -> handlePropose(n, s, proposal);
+            case Ack ack -> handleAck(n, s, ack);
+            case Commit commit -> handleCommit(s, commit);
+        };
     }
 
     /** The servers that have a transaction on disk. */

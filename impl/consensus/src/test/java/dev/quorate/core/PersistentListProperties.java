@@ -42,33 +42,33 @@ class PersistentListProperties {
     private static PersistentList<Integer> apply(
             PersistentList<Integer> list, List<Integer> model, Change change, int n) {
         int count = (int) Math.round(change.part() * model.size());
-        switch (change.what()) {
+        return switch (change.what()) {
             case 0 -> {
                 model.add(n);
-                return list.plus(n);
+                yield list.plus(n);
             }
             case 1 -> {
                 List<Integer> more =
                         IntStream.range(n, n + change.amount()).boxed().toList();
                 model.addAll(more);
-                return list.plusAll(more);
+                yield list.plusAll(more);
             }
             case 2 -> {
                 model.subList(count, model.size()).clear();
-                return list.first(count);
+                yield list.first(count);
             }
             case 3 -> {
                 model.subList(0, model.size() - count).clear();
-                return list.after(list.size() - count);
+                yield list.after(list.size() - count);
             }
             default -> {
                 if (count == model.size()) {
-                    return list;
+                    yield list;
                 }
                 model.set(count, n);
-                return list.with(count, n);
+                yield list.with(count, n);
             }
-        }
+        };
     }
 
     @Property(tries = 2000)

@@ -85,26 +85,20 @@ public final class StateMachine {
     }
 
     static Applied execute(State s, Request request) {
-        if (request instanceof Operation operation) {
-            return Transaction.withoutReads(s).execute(operation);
-        } else if (request instanceof Bounded bounded) {
-            return Cost.of(bounded.operation(), s.store()).exceeds(bounded.limit())
-                    ? failed(s, ErrorCode.TOO_EXPENSIVE)
-                    : execute(s, bounded.operation());
-        } else if (request instanceof Compact compact) {
-            return compact(s, compact.revision());
-        } else if (request instanceof Grant grant) {
-            return grant(s, grant);
-        } else if (request instanceof Revoke revoke) {
-            return revoke(s, revoke.lease());
-        } else if (request instanceof Expire expire) {
-            return expire(s, expire);
-        } else if (request instanceof KeepLeases keep) {
-            return done(s.with(s.leases().keep(keep.keeper())));
-        } else if (request instanceof Open) {
-            return open(s);
-        }
-        return new Applied(s, new Ignored(s.revision()));
+        return switch (request) {
+            case Operation operation -> Transaction.withoutReads(s).execute(operation);
+            case Bounded bounded ->
+                Cost.of(bounded.operation(), s.store()).exceeds(bounded.limit())
+                        ? failed(s, ErrorCode.TOO_EXPENSIVE)
+                        : execute(s, bounded.operation());
+            case Compact compact -> compact(s, compact.revision());
+            case Grant grant -> grant(s, grant);
+            case Revoke revoke -> revoke(s, revoke.lease());
+            case Expire expire -> expire(s, expire);
+            case KeepLeases keep -> done(s.with(s.leases().keep(keep.keeper())));
+            case Open _ -> open(s);
+            default -> new Applied(s, new Ignored(s.revision()));
+        };
     }
 
     /** Applies a command of the log, and computes its whole answer. */

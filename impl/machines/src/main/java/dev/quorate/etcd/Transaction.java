@@ -133,14 +133,12 @@ public final class Transaction {
     }
 
     private Applied run(State s, Operation operation) {
-        if (operation instanceof Put put) {
-            return put(s, put);
-        } else if (operation instanceof DeleteRange delete) {
-            return deleteRange(s, delete);
-        } else if (operation instanceof Range range) {
-            return new Applied(s, reader.apply(s, range));
-        }
-        return txn(s, (Txn) operation);
+        return switch (operation) {
+            case Put put -> put(s, put);
+            case DeleteRange delete -> deleteRange(s, delete);
+            case Range range -> new Applied(s, reader.apply(s, range));
+            case Txn txn -> txn(s, txn);
+        };
     }
 
     /** Executes an operation, or nothing at all if a part of it is impossible. */

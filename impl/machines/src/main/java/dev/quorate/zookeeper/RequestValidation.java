@@ -3,6 +3,7 @@ package dev.quorate.zookeeper;
 import dev.quorate.zookeeper.Operation.Check;
 import dev.quorate.zookeeper.Operation.Create;
 import dev.quorate.zookeeper.Operation.Delete;
+import dev.quorate.zookeeper.Operation.Multi;
 import dev.quorate.zookeeper.Operation.SetAcl;
 import dev.quorate.zookeeper.Operation.SetData;
 import java.util.List;
@@ -20,19 +21,19 @@ public final class RequestValidation {
      * tree.
      */
     public static Optional<ErrorCode> error(Operation operation, List<Identity> client) {
-        if (operation instanceof Create create) {
-            boolean validTime = create.mode().hasTimeToLive()
-                    ? create.timeToLive() > 0 && create.timeToLive() <= MAX_TIME_TO_LIVE
-                    : create.timeToLive() < 0;
-            return arguments(validTime && hasParent(create.path())).or(() -> acl(create.acl(), client));
-        } else if (operation instanceof Delete delete) {
-            return arguments(hasParent(delete.path()) && !State.SPECIAL.contains(delete.path()));
-        } else if (operation instanceof SetData set) {
-            return arguments(Path.isValid(set.path()));
-        } else if (operation instanceof SetAcl set) {
-            return arguments(Path.isValid(set.path())).or(() -> acl(set.acl(), client));
-        }
-        return arguments(!(operation instanceof Check check) || Path.isValid(check.path()));
+        return switch (operation) {
+            case Create create -> {
+                boolean validTime = create.mode().hasTimeToLive()
+                        ? create.timeToLive() > 0 && create.timeToLive() <= MAX_TIME_TO_LIVE
+                        : create.timeToLive() < 0;
+                yield arguments(validTime && hasParent(create.path())).or(() -> acl(create.acl(), client));
+            }
+            case Delete delete -> arguments(hasParent(delete.path()) && !State.SPECIAL.contains(delete.path()));
+            case SetData set -> arguments(Path.isValid(set.path()));
+            case SetAcl set -> arguments(Path.isValid(set.path())).or(() -> acl(set.acl(), client));
+            case Check check -> arguments(Path.isValid(check.path()));
+            case Multi _ -> Optional.empty();
+        };
     }
 
     /** Whether an operation may make the tree larger. */

@@ -117,19 +117,14 @@ public final class StateMachine {
     /** Applies a transaction. Every transaction takes a zxid, even if it fails. */
     public static Applied apply(State s, Transaction transaction) {
         State t = s.nextZxid();
-        if (transaction instanceof Write write) {
-            return write(t, write);
-        } else if (transaction instanceof OpenSession open) {
-            return openSession(t, open);
-        } else if (transaction instanceof MoveSession move) {
-            return moveSession(t, move);
-        } else if (transaction instanceof CloseSession close) {
-            return closeSession(t, close);
-        } else if (transaction instanceof DeleteUnused delete) {
-            return deleteUnused(t, delete);
-        } else if (transaction instanceof SetConfiguration set) {
-            return setConfiguration(t, set);
-        }
-        return new Applied(t, Outcome.of(new Ignored()));
+        return switch (transaction) {
+            case Write write -> write(t, write);
+            case OpenSession open -> openSession(t, open);
+            case MoveSession move -> moveSession(t, move);
+            case CloseSession close -> closeSession(t, close);
+            case DeleteUnused delete -> deleteUnused(t, delete);
+            case SetConfiguration set -> setConfiguration(t, set);
+            default -> new Applied(t, Outcome.of(new Ignored()));
+        };
     }
 }

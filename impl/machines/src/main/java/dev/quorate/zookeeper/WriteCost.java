@@ -50,38 +50,35 @@ public final class WriteCost {
 
     /** The cost of an operation of a client with these identities; more than {@link #MAX} if it must be refused. */
     public static long of(Operation operation, List<Identity> client) {
-        if (operation instanceof Multi multi) {
-            return multi.operations().stream()
-                    .mapToLong(part -> of(part, client))
-                    .sum();
-        } else if (operation instanceof Create create) {
-            // A still deeper path has no parent, and gets the error that ZooKeeper gives.
-            return depth(create.path()) == MAX_DEPTH + 1
-                    ? REFUSED
-                    : ofPath(create.path()) + ofList(create.acl(), client);
-        } else if (operation instanceof SetAcl set) {
-            return ofPath(set.path()) + ofList(set.acl(), client) + PER_NEW_LIST;
-        } else if (operation instanceof SetData set) {
-            return ofPath(set.path());
-        }
-        return ofPath(operation instanceof Delete delete ? delete.path() : ((Check) operation).path());
+        return switch (operation) {
+            case Multi multi ->
+                multi.operations().stream().mapToLong(part -> of(part, client)).sum();
+            case Create create ->
+                // A still deeper path has no parent, and gets the error that ZooKeeper gives.
+                depth(create.path()) == MAX_DEPTH + 1 ? REFUSED : ofPath(create.path()) + ofList(create.acl(), client);
+            case SetAcl set -> ofPath(set.path()) + ofList(set.acl(), client) + PER_NEW_LIST;
+            case SetData set -> ofPath(set.path());
+            case Delete delete -> ofPath(delete.path());
+            case Check check -> ofPath(check.path());
+        };
     }
 
     /** By how many bytes an operation can let the state grow. A name is also in the path that an index has. */
     public static long growth(Operation operation, List<Identity> client) {
-        if (operation instanceof Multi multi) {
-            return multi.operations().stream()
-                    .mapToLong(part -> growth(part, client))
-                    .sum();
-        } else if (operation instanceof Create create) {
-            return ZNODE_BYTES
-                    + 2L * Character.BYTES * create.path().length()
-                    + create.data().orElse("").length()
-                    + bytes(create.acl(), client);
-        } else if (operation instanceof SetAcl set) {
-            return bytes(set.acl(), client);
-        }
-        return operation instanceof SetData set ? set.data().orElse("").length() : 0;
+        return switch (operation) {
+            case Multi multi ->
+                multi.operations().stream()
+                        .mapToLong(part -> growth(part, client))
+                        .sum();
+            case Create create ->
+                ZNODE_BYTES
+                        + 2L * Character.BYTES * create.path().length()
+                        + create.data().orElse("").length()
+                        + bytes(create.acl(), client);
+            case SetAcl set -> bytes(set.acl(), client);
+            case SetData set -> set.data().orElse("").length();
+            default -> 0;
+        };
     }
 
     private static long bytes(List<Acl> list, List<Identity> client) {

@@ -64,27 +64,19 @@ public sealed interface Datum {
      * @throws IllegalArgumentException if the value has another type
      */
     static Datum of(Object value) {
-        if (value == null) {
-            return nil();
-        } else if (value instanceof Datum datum) {
-            return datum;
-        } else if (value instanceof Long
-                || value instanceof Integer
-                || value instanceof Short
-                || value instanceof Byte) {
-            return new Int(((Number) value).longValue());
-        } else if (value instanceof Boolean bool) {
-            return new Bool(bool);
-        } else if (value instanceof String text) {
-            return new Text(text);
-        } else if (value instanceof List<?> list) {
-            return new Items(list.stream().map(Datum::of).toList());
-        } else if (value instanceof Optional<?> optional) {
-            return optional.<Datum>map(Datum::of).orElse(nil());
-        }
-        throw new IllegalArgumentException(
-                "expected nil, a 64-bit integer, a boolean, a string or a list of these, found "
-                        + Events.shortened(value));
+        return switch (value) {
+            case Datum datum -> datum;
+            case Long _, Integer _, Short _, Byte _ -> new Int(((Number) value).longValue());
+            case Boolean bool -> new Bool(bool);
+            case String text -> new Text(text);
+            case List<?> list -> new Items(list.stream().map(Datum::of).toList());
+            case Optional<?> optional -> optional.<Datum>map(Datum::of).orElse(nil());
+            case null -> nil();
+            default ->
+                throw new IllegalArgumentException(
+                        "expected nil, a 64-bit integer, a boolean, a string or a list of these, found "
+                                + Events.shortened(value));
+        };
     }
 
     /** Reads a value from a command line: an integer, true, false, nil, or else a string. */

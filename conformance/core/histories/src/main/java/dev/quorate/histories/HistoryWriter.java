@@ -162,20 +162,18 @@ public final class HistoryWriter implements AutoCloseable {
     }
 
     private void value(Datum datum) throws IOException {
-        if (datum instanceof Datum.Int number) {
-            json.writeNumber(number.value());
-        } else if (datum instanceof Datum.Bool bool) {
-            json.writeBoolean(bool.value());
-        } else if (datum instanceof Datum.Text text) {
-            json.writeString(text.value());
-        } else if (datum instanceof Datum.Items items) {
-            json.writeStartArray();
-            for (Datum item : items.items()) {
-                value(item);
+        switch (datum) {
+            case Datum.Int number -> json.writeNumber(number.value());
+            case Datum.Bool bool -> json.writeBoolean(bool.value());
+            case Datum.Text text -> json.writeString(text.value());
+            case Datum.Items items -> {
+                json.writeStartArray();
+                for (Datum item : items.items()) {
+                    value(item);
+                }
+                json.writeEndArray();
             }
-            json.writeEndArray();
-        } else {
-            json.writeNull();
+            default -> json.writeNull();
         }
     }
 

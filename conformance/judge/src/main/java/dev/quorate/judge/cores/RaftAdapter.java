@@ -50,19 +50,20 @@ final class RaftAdapter extends CoreAdapter<Node, Event, Message> {
 
     @Override
     Summary summary(Message message) {
-        if (message instanceof Message.AppendEntries m) {
-            return new RaftFacts.AppendEntries(
-                    m.term(), m.prevLogIndex(), m.prevLogTerm(), entries(m.entries()), m.leaderCommit());
-        } else if (message instanceof Message.AppendEntriesReply m) {
-            return m.success()
-                    ? new RaftFacts.Ack(m.term(), m.matchIndex())
-                    : new Summary.Other("RefuseEntries term " + m.term());
-        } else if (message instanceof Message.RequestVote m) {
-            return new RaftFacts.RequestVote(m.term(), m.lastLogIndex(), m.lastLogTerm());
-        }
-        return ((Message.RequestVoteReply) message).granted()
-                ? new RaftFacts.Vote(message.term())
-                : new Summary.Other("RefuseVote term " + message.term());
+        return switch (message) {
+            case Message.AppendEntries m ->
+                new RaftFacts.AppendEntries(
+                        m.term(), m.prevLogIndex(), m.prevLogTerm(), entries(m.entries()), m.leaderCommit());
+            case Message.AppendEntriesReply m ->
+                m.success()
+                        ? new RaftFacts.Ack(m.term(), m.matchIndex())
+                        : new Summary.Other("RefuseEntries term " + m.term());
+            case Message.RequestVote m -> new RaftFacts.RequestVote(m.term(), m.lastLogIndex(), m.lastLogTerm());
+            case Message.RequestVoteReply m ->
+                m.granted()
+                        ? new RaftFacts.Vote(message.term())
+                        : new Summary.Other("RefuseVote term " + message.term());
+        };
     }
 
     private static List<Entry> entries(List<dev.quorate.raft.Entry> entries) {

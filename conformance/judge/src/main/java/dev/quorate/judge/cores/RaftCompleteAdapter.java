@@ -152,31 +152,27 @@ final class RaftCompleteAdapter extends CoreAdapter<Node, Event, Message> {
 
     @Override
     Summary summary(Message message) {
-        if (message instanceof Message.AppendEntries m) {
-            return new RaftFacts.AppendEntries(
-                    m.term(), m.prevLogIndex(), m.prevLogTerm(), entries(m.entries()), m.leaderCommit());
-        } else if (message instanceof Message.AppendEntriesReply m && m.success()) {
-            return new RaftFacts.Ack(m.term(), m.matchIndex());
-        } else if (message instanceof Message.RequestVote m) {
-            return new RaftFacts.RequestVote(m.term(), m.lastLogIndex(), m.lastLogTerm());
-        } else if (message instanceof Message.RequestVoteReply m && m.granted()) {
-            return new RaftFacts.Vote(m.term());
-        } else if (message instanceof Message.InstallSnapshot m) {
-            return new RaftFacts.InstallSnapshot(
-                    m.term(), m.snapshot().lastIndex(), m.snapshot().lastTerm());
-        }
-        return new Summary.Other(kind(message) + " term " + message.term());
+        return switch (message) {
+            case Message.AppendEntries m ->
+                new RaftFacts.AppendEntries(
+                        m.term(), m.prevLogIndex(), m.prevLogTerm(), entries(m.entries()), m.leaderCommit());
+            case Message.AppendEntriesReply m when m.success() -> new RaftFacts.Ack(m.term(), m.matchIndex());
+            case Message.RequestVote m -> new RaftFacts.RequestVote(m.term(), m.lastLogIndex(), m.lastLogTerm());
+            case Message.RequestVoteReply m when m.granted() -> new RaftFacts.Vote(m.term());
+            case Message.InstallSnapshot m ->
+                new RaftFacts.InstallSnapshot(
+                        m.term(), m.snapshot().lastIndex(), m.snapshot().lastTerm());
+            default -> new Summary.Other(kind(message) + " term " + message.term());
+        };
     }
 
     private static String kind(Message message) {
-        if (message instanceof Message.PreVoteReply m) {
-            return m.granted() ? "GrantPreVote" : "RefusePreVote";
-        } else if (message instanceof Message.RequestVoteReply) {
-            return "RefuseVote";
-        } else if (message instanceof Message.AppendEntriesReply) {
-            return "RefuseEntries";
-        }
-        return message.getClass().getSimpleName();
+        return switch (message) {
+            case Message.PreVoteReply m -> m.granted() ? "GrantPreVote" : "RefusePreVote";
+            case Message.RequestVoteReply _ -> "RefuseVote";
+            case Message.AppendEntriesReply _ -> "RefuseEntries";
+            default -> message.getClass().getSimpleName();
+        };
     }
 
     private static List<Entry> entries(List<dev.quorate.raft.complete.Entry> entries) {

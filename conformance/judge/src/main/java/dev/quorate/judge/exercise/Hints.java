@@ -120,14 +120,15 @@ final class Hints {
 
     /** The call of the student's method. */
     private static String call(Event event) {
-        if (event instanceof Event.Receive receive) {
-            return "handle" + receive.message().toString().replaceFirst("\\[(.*)]", "($1)");
-        } else if (event instanceof Event.ClientRequest request) {
-            return "clientRequest(" + request.command().name() + ")";
-        } else if (event instanceof Event.SendAppendEntries send) {
-            return "sendAppendEntries(" + send.peer() + ")";
-        }
-        return event instanceof Event.Timeout ? "timeout()" : "restart()";
+        return switch (event) {
+            case Event.Receive receive ->
+                "handle" + receive.message().toString().replaceFirst("\\[(.*)]", "($1)");
+            case Event.ClientRequest request ->
+                "clientRequest(" + request.command().name() + ")";
+            case Event.SendAppendEntries send -> "sendAppendEntries(" + send.peer() + ")";
+            case Event.Timeout _ -> "timeout()";
+            case Event.Restart _ -> "restart()";
+        };
     }
 
     /** The student may back off in any way, append no-ops as a leader, and keep votes and copies in other fields. */

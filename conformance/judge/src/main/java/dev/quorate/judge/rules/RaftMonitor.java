@@ -116,37 +116,39 @@ final class RaftMonitor implements Monitor {
     @Override
     public void sent(int from, int to, Summary message) {
         Node n = node(from);
-        if (message instanceof AppendEntries m) {
-            Leader leader = lead(n, m.term());
-            shows(leader, m.prevLogIndex() + 1, m.entries());
-            checkPrevious(leader, m);
-            checkCommitted(n, m.leaderCommit());
-        } else if (message instanceof Ack m) {
-            acknowledge(n, m.term(), m.index());
-        } else if (message instanceof Fetch m) {
-            Leader leader = rules.leaders.get(m.term());
-            if (leader != null && leader.log.has(m.lastLogIndex(), m.lastLogTerm())) {
-                acknowledge(n, m.term(), m.lastLogIndex());
+        switch (message) {
+            case AppendEntries m -> {
+                Leader leader = lead(n, m.term());
+                shows(leader, m.prevLogIndex() + 1, m.entries());
+                checkPrevious(leader, m);
+                checkCommitted(n, m.leaderCommit());
             }
-        } else if (message instanceof RequestVote m) {
-            if (m.lastLogIndex() < 0) {
-                throw new IllegalArgumentException("an empty log ends at the index 0");
+            case Ack m -> acknowledge(n, m.term(), m.index());
+            case Fetch m -> {
+                Leader leader = rules.leaders.get(m.term());
+                if (leader != null && leader.log.has(m.lastLogIndex(), m.lastLogTerm())) {
+                    acknowledge(n, m.term(), m.lastLogIndex());
+                }
             }
-            // The paper gives an empty log no last term, and many write -1 for that.
-            long lastTerm = m.lastLogIndex() == 0 ? Math.max(0, m.lastLogTerm()) : m.lastLogTerm();
-            claim(n, checkTerm(m.term()), new Position(lastTerm, m.lastLogIndex()));
-        } else if (message instanceof RaftFacts.Vote m) {
-            vote(n, to, checkTerm(m.term()));
-        } else if (message instanceof RaftFacts.Promise m) {
-            vote(n, ANYBODY, checkTerm(m.term()));
-        } else if (message instanceof Heartbeat m) {
-            lead(n, m.term());
-            checkCommitted(n, m.leaderCommit());
-        } else if (message instanceof InstallSnapshot m) {
-            lead(n, m.term());
-            checkSnapshot(n, m.lastIndex(), m.lastTerm());
-        } else {
-            throw new IllegalArgumentException("Raft has no such message");
+            case RequestVote m -> {
+                if (m.lastLogIndex() < 0) {
+                    throw new IllegalArgumentException("an empty log ends at the index 0");
+                }
+                // The paper gives an empty log no last term, and many write -1 for that.
+                long lastTerm = m.lastLogIndex() == 0 ? Math.max(0, m.lastLogTerm()) : m.lastLogTerm();
+                claim(n, checkTerm(m.term()), new Position(lastTerm, m.lastLogIndex()));
+            }
+            case RaftFacts.Vote m -> vote(n, to, checkTerm(m.term()));
+            case RaftFacts.Promise m -> vote(n, ANYBODY, checkTerm(m.term()));
+            case Heartbeat m -> {
+                lead(n, m.term());
+                checkCommitted(n, m.leaderCommit());
+            }
+            case InstallSnapshot m -> {
+                lead(n, m.term());
+                checkSnapshot(n, m.lastIndex(), m.lastTerm());
+            }
+            case null, default -> throw new IllegalArgumentException("Raft has no such message");
         }
     }
 

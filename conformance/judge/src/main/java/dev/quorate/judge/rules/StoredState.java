@@ -24,29 +24,31 @@ class StoredState {
 
     /** @param known the logs among which to find the entries that a snapshot stands for */
     final void take(Write write, Stream<Log> known) {
-        if (write instanceof RaftFacts.StoreTerm w) {
-            if (w.votedFor() < 0 || w.votedFor() > Traits.MAX_NODES) {
-                throw new IllegalArgumentException("votedFor is the number of a node, or 0");
+        switch (write) {
+            case RaftFacts.StoreTerm w -> {
+                if (w.votedFor() < 0 || w.votedFor() > Traits.MAX_NODES) {
+                    throw new IllegalArgumentException("votedFor is the number of a node, or 0");
+                }
+                stored = w;
             }
-            stored = w;
-        } else if (write instanceof RaftFacts.StoreLog w) {
-            log = written(w);
-            disk = log;
-        } else if (write instanceof RaftFacts.BufferLog w) {
-            log = written(w);
-        } else if (write instanceof RaftFacts.Flush w) {
-            Log flushed = log.prefix(w.index());
-            disk = disk.startsWith(flushed) && log.startsWith(disk) ? disk : flushed;
-        } else if (write instanceof RaftFacts.StoreSnapshot w) {
-            known.filter(one -> one.has(w.lastIndex(), w.lastTerm()))
-                    .findFirst()
-                    .ifPresent(one -> {
-                        snapshotIndex = w.lastIndex();
-                        log = log.onTopOf(one.prefix(w.lastIndex()));
-                        disk = disk.onTopOf(one.prefix(w.lastIndex()));
-                    });
-        } else {
-            throw new IllegalArgumentException("Raft has no such write");
+            case RaftFacts.StoreLog w -> {
+                log = written(w);
+                disk = log;
+            }
+            case RaftFacts.BufferLog w -> log = written(w);
+            case RaftFacts.Flush w -> {
+                Log flushed = log.prefix(w.index());
+                disk = disk.startsWith(flushed) && log.startsWith(disk) ? disk : flushed;
+            }
+            case RaftFacts.StoreSnapshot w ->
+                known.filter(one -> one.has(w.lastIndex(), w.lastTerm()))
+                        .findFirst()
+                        .ifPresent(one -> {
+                            snapshotIndex = w.lastIndex();
+                            log = log.onTopOf(one.prefix(w.lastIndex()));
+                            disk = disk.onTopOf(one.prefix(w.lastIndex()));
+                        });
+            case null, default -> throw new IllegalArgumentException("Raft has no such write");
         }
     }
 

@@ -185,20 +185,22 @@ final class Comparison<R> {
 
     private static long fingerprint(Object plain) {
         long sum = 0;
-        if (plain instanceof Map<?, ?> map) {
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                sum += Fingerprint.pair(fingerprint(entry.getKey()), fingerprint(entry.getValue()));
+        return switch (plain) {
+            case Map<?, ?> map -> {
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    sum += Fingerprint.pair(fingerprint(entry.getKey()), fingerprint(entry.getValue()));
+                }
+                yield Fingerprint.ofFunction(sum);
             }
-            return Fingerprint.ofFunction(sum);
-        } else if (plain instanceof Set<?> set) {
-            for (Object element : set) {
-                sum += Fingerprint.mix(fingerprint(element));
+            case Set<?> set -> {
+                for (Object element : set) {
+                    sum += Fingerprint.mix(fingerprint(element));
+                }
+                yield Fingerprint.ofSet(sum);
             }
-            return Fingerprint.ofSet(sum);
-        } else if (plain instanceof List<?> list) {
-            return fingerprint(Mirror.function(1, list.size(), i -> list.get(i - 1)));
-        }
-        return Fingerprint.of(value(plain));
+            case List<?> list -> fingerprint(Mirror.function(1, list.size(), i -> list.get(i - 1)));
+            default -> Fingerprint.of(value(plain));
+        };
     }
 
     private static Value value(Object plain) {

@@ -97,27 +97,23 @@ record Expander(
 
     private Expr expand(SemanticNode node, Scope scope) {
         Rewriter here = placeOf(node);
-        if (node instanceof NumeralNode number && number.useVal()) {
-            return here.literal(Value.of(number.val()));
-        } else if (node instanceof StringNode string) {
-            return here.literal(Value.of(string.getRep().toString()));
-        } else if (node instanceof AtNode) {
-            return scope.find(AT).orElseThrow().value();
-        } else if (node instanceof LabelNode label) {
-            return expand(label.getBody(), scope);
-        } else if (node instanceof LetInNode let) {
-            Scope inner = scope;
-            for (OpDefNode definition : let.getLets()) {
-                Meaning meaning = defined(definition, inner, here);
-                inner = inner.with(definition, definition.getArity() == 0 ? Meaning.of(meaning.value()) : meaning);
+        return switch (node) {
+            case NumeralNode number when number.useVal() -> here.literal(Value.of(number.val()));
+            case StringNode string -> here.literal(Value.of(string.getRep().toString()));
+            case AtNode _ -> scope.find(AT).orElseThrow().value();
+            case LabelNode label -> expand(label.getBody(), scope);
+            case LetInNode let -> {
+                Scope inner = scope;
+                for (OpDefNode definition : let.getLets()) {
+                    Meaning meaning = defined(definition, inner, here);
+                    inner = inner.with(definition, definition.getArity() == 0 ? Meaning.of(meaning.value()) : meaning);
+                }
+                yield expand(let.getBody(), inner);
             }
-            return expand(let.getBody(), inner);
-        } else if (node instanceof SubstInNode instance) {
-            return expand(instance.getBody(), inside(instance, scope, here));
-        } else if (node instanceof OpApplNode application) {
-            return application(application, scope, here);
-        }
-        return here.unknown("this expression");
+            case SubstInNode instance -> expand(instance.getBody(), inside(instance, scope, here));
+            case OpApplNode application -> application(application, scope, here);
+            default -> here.unknown("this expression");
+        };
     }
 
     private Scope inside(SubstInNode instance, Scope scope, Rewriter here) {

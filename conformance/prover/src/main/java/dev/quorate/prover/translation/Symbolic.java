@@ -40,14 +40,12 @@ public sealed interface Symbolic
 
     /** This value as a term of a sort. */
     default Term as(Sort sort) {
-        if (this instanceof Scalar scalar) {
-            return scalar.term().expect(sort);
-        } else if (this instanceof SymbolicSet set && set.term() != null) {
-            return set.term().expect(sort);
-        } else if (this == Undefined.VALUE) {
-            return sort == Sort.BOOL ? Term.FALSE : Symbol.variable(sort);
-        }
-        throw mismatch(sort.toString());
+        return switch (this) {
+            case Scalar scalar -> scalar.term().expect(sort);
+            case SymbolicSet set when set.term() != null -> set.term().expect(sort);
+            case Undefined.VALUE -> sort == Sort.BOOL ? Term.FALSE : Symbol.variable(sort);
+            default -> throw mismatch(sort.toString());
+        };
     }
 
     default SymbolicSet asSet() {

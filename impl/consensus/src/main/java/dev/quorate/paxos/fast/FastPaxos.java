@@ -87,17 +87,13 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.value());
-        } else if (event instanceof Event.StartFast) {
-            return startFast(n, s);
-        } else if (event instanceof Event.StartClassic) {
-            return startClassic(n, s);
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.ClientRequest request -> clientRequest(n, s, request.value());
+            case Event.StartFast _ -> startFast(n, s);
+            case Event.StartClassic _ -> startClassic(n, s);
+            case Event.Restart _ -> restart(s);
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -321,18 +317,13 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof Prepare prepare) {
-            return handlePrepare(n, s, prepare);
-        } else if (m instanceof Promise promise) {
-            return handlePromise(n, s, promise);
-        } else if (m instanceof Accept accept) {
-            return handleAccept(n, s, accept);
-        } else if (m instanceof Any any) {
-            return handleAny(n, s, any);
-        } else if (m instanceof Accepted accepted) {
-            return handleAccepted(n, s, accepted);
-        } else {
-            return handleRefusal(s, (Refusal) m);
-        }
+        return switch (m) {
+            case Prepare prepare -> handlePrepare(n, s, prepare);
+            case Promise promise -> handlePromise(n, s, promise);
+            case Accept accept -> handleAccept(n, s, accept);
+            case Any any -> handleAny(n, s, any);
+            case Accepted accepted -> handleAccepted(n, s, accepted);
+            case Refusal refusal -> handleRefusal(s, refusal);
+        };
     }
 }

@@ -63,15 +63,12 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Timeout) {
-            return timeout(n, s);
-        } else if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.command());
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Timeout _ -> timeout(n, s);
+            case Event.ClientRequest request -> clientRequest(n, s, request.command());
+            case Event.Restart _ -> restart(s);
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -250,16 +247,12 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof Prepare prepare) {
-            return handlePrepare(n, s, prepare);
-        } else if (m instanceof Promise promise) {
-            return handlePromise(n, s, promise);
-        } else if (m instanceof Accept accept) {
-            return handleAccept(n, s, accept);
-        } else if (m instanceof Accepted accepted) {
-            return handleAccepted(n, s, accepted);
-        } else {
-            return handleCommit(s, (Commit) m);
-        }
+        return switch (m) {
+            case Prepare prepare -> handlePrepare(n, s, prepare);
+            case Promise promise -> handlePromise(n, s, promise);
+            case Accept accept -> handleAccept(n, s, accept);
+            case Accepted accepted -> handleAccepted(n, s, accepted);
+            case Commit commit -> handleCommit(s, commit);
+        };
     }
 }

@@ -96,33 +96,21 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Timeout) {
-            return timeout(n, s);
-        } else if (event instanceof Event.CheckQuorum) {
-            return checkQuorum(n, s);
-        } else if (event instanceof Event.TransferLeadership transfer) {
-            return transferLeadership(n, s, transfer.peer());
-        } else if (event instanceof Event.AbortTransfer) {
-            return abortTransfer(s);
-        } else if (event instanceof Event.ReadIndex) {
-            return readIndex(n, s);
-        } else if (event instanceof Event.LeaseExpires) {
-            return leaseExpires(s);
-        } else if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.command());
-        } else if (event instanceof Event.SendAppendEntries send) {
-            return sendAppendEntries(n, s, send.peer());
-        } else if (event instanceof Event.Compact compact) {
-            return compact(s, compact.index());
-        } else if (event instanceof Event.ChangeMembership change) {
-            return changeMembership(n, s, change.member(), change.as());
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else if (event instanceof Event.LoseTail loss) {
-            return loseTail(s, loss.index());
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Timeout _ -> timeout(n, s);
+            case Event.CheckQuorum _ -> checkQuorum(n, s);
+            case Event.TransferLeadership transfer -> transferLeadership(n, s, transfer.peer());
+            case Event.AbortTransfer _ -> abortTransfer(s);
+            case Event.ReadIndex _ -> readIndex(n, s);
+            case Event.LeaseExpires _ -> leaseExpires(s);
+            case Event.ClientRequest request -> clientRequest(n, s, request.command());
+            case Event.SendAppendEntries send -> sendAppendEntries(n, s, send.peer());
+            case Event.Compact compact -> compact(s, compact.index());
+            case Event.ChangeMembership change -> changeMembership(n, s, change.member(), change.as());
+            case Event.Restart _ -> restart(s);
+            case Event.LoseTail loss -> loseTail(s, loss.index());
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -730,23 +718,16 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof PreVote question) {
-            return handlePreVote(n, s, question);
-        } else if (m instanceof PreVoteReply reply) {
-            return handlePreVoteReply(n, s, reply);
-        } else if (m instanceof RequestVote request) {
-            return handleRequestVote(n, s, request);
-        } else if (m instanceof RequestVoteReply reply) {
-            return handleRequestVoteReply(n, s, reply);
-        } else if (m instanceof AppendEntries request) {
-            return handleAppendEntries(n, s, request);
-        } else if (m instanceof AppendEntriesReply reply) {
-            return handleAppendEntriesReply(n, s, reply);
-        } else if (m instanceof InstallSnapshot snapshot) {
-            return handleInstallSnapshot(n, s, snapshot);
-        } else {
-            return handleTimeoutNow(n, s, (TimeoutNow) m);
-        }
+        return switch (m) {
+            case PreVote question -> handlePreVote(n, s, question);
+            case PreVoteReply reply -> handlePreVoteReply(n, s, reply);
+            case RequestVote request -> handleRequestVote(n, s, request);
+            case RequestVoteReply reply -> handleRequestVoteReply(n, s, reply);
+            case AppendEntries request -> handleAppendEntries(n, s, request);
+            case AppendEntriesReply reply -> handleAppendEntriesReply(n, s, reply);
+            case InstallSnapshot snapshot -> handleInstallSnapshot(n, s, snapshot);
+            case TimeoutNow order -> handleTimeoutNow(n, s, order);
+        };
     }
 
     // Helpers that have no name in the spec.

@@ -44,17 +44,13 @@ public final class Abd implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.ClientWrite write) {
-            return clientWrite(n, s, write.value());
-        } else if (event instanceof Event.ClientRead) {
-            return clientRead(n, s);
-        } else if (event instanceof Event.Retry) {
-            return retry(n, s);
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.ClientWrite write -> clientWrite(n, s, write.value());
+            case Event.ClientRead _ -> clientRead(n, s);
+            case Event.Retry _ -> retry(n, s);
+            case Event.Restart _ -> restart(s);
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -184,14 +180,11 @@ public final class Abd implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof Query query) {
-            return handleQuery(n, s, query);
-        } else if (m instanceof Report report) {
-            return handleReport(n, s, report);
-        } else if (m instanceof Propagate propagate) {
-            return handlePropagate(n, s, propagate);
-        } else {
-            return handleAck(s, (Ack) m);
-        }
+        return switch (m) {
+            case Query query -> handleQuery(n, s, query);
+            case Report report -> handleReport(n, s, report);
+            case Propagate propagate -> handlePropagate(n, s, propagate);
+            case Ack ack -> handleAck(s, ack);
+        };
     }
 }

@@ -53,21 +53,15 @@ public final class DnsCache implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Write write) {
-            return write(n, s, write.value());
-        } else if (event instanceof Event.Read) {
-            return read(n, s);
-        } else if (event instanceof Event.AnswerFromCache) {
-            return answerFromCache(s);
-        } else if (event instanceof Event.SendQuery) {
-            return sendQuery(n, s);
-        } else if (event instanceof Event.Tick) {
-            return tick(s);
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else {
-            return receive(s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Write write -> write(n, s, write.value());
+            case Event.Read _ -> read(n, s);
+            case Event.AnswerFromCache _ -> answerFromCache(s);
+            case Event.SendQuery _ -> sendQuery(n, s);
+            case Event.Tick _ -> tick(s);
+            case Event.Restart _ -> restart(s);
+            case Event.Receive receive -> receive(s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------

@@ -37,21 +37,15 @@ public final class Gossip implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Write write) {
-            return write(n, s, write.value());
-        } else if (event instanceof Event.Read) {
-            return read(s);
-        } else if (event instanceof Event.Push push) {
-            return push(n, s, push.peer());
-        } else if (event instanceof Event.Pull pull) {
-            return pull(n, s, pull.peer());
-        } else if (event instanceof Event.PushPull both) {
-            return pushPull(n, s, both.peer());
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Write write -> write(n, s, write.value());
+            case Event.Read _ -> read(s);
+            case Event.Push push -> push(n, s, push.peer());
+            case Event.Pull pull -> pull(n, s, pull.peer());
+            case Event.PushPull both -> pushPull(n, s, both.peer());
+            case Event.Restart _ -> restart(s);
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------

@@ -48,17 +48,13 @@ public final class MajorityRegister implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.ClientWrite write) {
-            return clientWrite(n, s, write.value());
-        } else if (event instanceof Event.ClientRead) {
-            return clientRead(n, s);
-        } else if (event instanceof Event.Retry) {
-            return retry(n, s);
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.ClientWrite write -> clientWrite(n, s, write.value());
+            case Event.ClientRead _ -> clientRead(n, s);
+            case Event.Retry _ -> retry(n, s);
+            case Event.Restart _ -> restart(s);
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -178,14 +174,11 @@ public final class MajorityRegister implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof Write write) {
-            return handleWrite(n, s, write);
-        } else if (m instanceof Ack ack) {
-            return handleAck(s, ack);
-        } else if (m instanceof Read read) {
-            return handleRead(n, s, read);
-        } else {
-            return handleReply(s, (Reply) m);
-        }
+        return switch (m) {
+            case Write write -> handleWrite(n, s, write);
+            case Ack ack -> handleAck(s, ack);
+            case Read read -> handleRead(n, s, read);
+            case Reply reply -> handleReply(s, reply);
+        };
     }
 }

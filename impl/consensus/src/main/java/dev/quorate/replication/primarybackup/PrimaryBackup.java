@@ -46,21 +46,15 @@ public final class PrimaryBackup implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.command());
-        } else if (event instanceof Event.SendCopy) {
-            return sendCopy(n, s);
-        } else if (event instanceof Event.TakeOver) {
-            return takeOver(n, s);
-        } else if (event instanceof Event.Exclude exclude) {
-            return exclude(n, s, exclude.backup());
-        } else if (event instanceof Event.Stop) {
-            return stop();
-        } else if (event instanceof Event.Restart) {
-            return restart(n, s);
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.ClientRequest request -> clientRequest(n, s, request.command());
+            case Event.SendCopy _ -> sendCopy(n, s);
+            case Event.TakeOver _ -> takeOver(n, s);
+            case Event.Exclude exclude -> exclude(n, s, exclude.backup());
+            case Event.Stop _ -> stop();
+            case Event.Restart _ -> restart(n, s);
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------

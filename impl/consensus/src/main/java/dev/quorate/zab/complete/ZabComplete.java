@@ -110,25 +110,17 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Elect election) {
-            return elect(n, s, election.leader());
-        } else if (event instanceof Event.Timeout) {
-            return timeout(s);
-        } else if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.command());
-        } else if (event instanceof Event.ReadIndex) {
-            return readIndex(n, s);
-        } else if (event instanceof Event.Compact compaction) {
-            return compact(s, compaction.index());
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else if (event instanceof Event.LoseTail loss) {
-            return loseTail(n, s, loss.index());
-        } else if (event instanceof Event.Replace replacement) {
-            return replace(replacement.epoch());
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Elect election -> elect(n, s, election.leader());
+            case Event.Timeout _ -> timeout(s);
+            case Event.ClientRequest request -> clientRequest(n, s, request.command());
+            case Event.ReadIndex _ -> readIndex(n, s);
+            case Event.Compact compaction -> compact(s, compaction.index());
+            case Event.Restart _ -> restart(s);
+            case Event.LoseTail loss -> loseTail(n, s, loss.index());
+            case Event.Replace replacement -> replace(replacement.epoch());
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -685,37 +677,23 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof CEpoch cEpoch) {
-            return handleCEpoch(n, s, cEpoch);
-        } else if (m instanceof NewEpoch newEpoch) {
-            return handleNewEpoch(n, s, newEpoch);
-        } else if (m instanceof AckEpoch ackEpoch) {
-            return handleAckEpoch(n, s, ackEpoch);
-        } else if (m instanceof Diff diff) {
-            return handleDiff(s, diff);
-        } else if (m instanceof Trunc trunc) {
-            return handleTrunc(s, trunc);
-        } else if (m instanceof Snap snap) {
-            return handleSnap(s, snap);
-        } else if (m instanceof Continue next) {
-            return handleContinue(n, s, next);
-        } else if (m instanceof NewLeader newLeader) {
-            return handleNewLeader(n, s, newLeader);
-        } else if (m instanceof AckLeader ackLeader) {
-            return handleAckLeader(n, s, ackLeader);
-        } else if (m instanceof CommitLeader commitLeader) {
-            return handleCommitLeader(s, commitLeader);
-        } else if (m instanceof Propose propose) {
-            return handlePropose(n, s, propose);
-        } else if (m instanceof Ack ack) {
-            return handleAck(n, s, ack);
-        } else if (m instanceof Commit commit) {
-            return handleCommit(s, commit);
-        } else if (m instanceof Ping ping) {
-            return handlePing(n, s, ping);
-        } else {
-            return handlePingReply(n, s, (PingReply) m);
-        }
+        return switch (m) {
+            case CEpoch cEpoch -> handleCEpoch(n, s, cEpoch);
+            case NewEpoch newEpoch -> handleNewEpoch(n, s, newEpoch);
+            case AckEpoch ackEpoch -> handleAckEpoch(n, s, ackEpoch);
+            case Diff diff -> handleDiff(s, diff);
+            case Trunc trunc -> handleTrunc(s, trunc);
+            case Snap snap -> handleSnap(s, snap);
+            case Continue next -> handleContinue(n, s, next);
+            case NewLeader newLeader -> handleNewLeader(n, s, newLeader);
+            case AckLeader ackLeader -> handleAckLeader(n, s, ackLeader);
+            case CommitLeader commitLeader -> handleCommitLeader(s, commitLeader);
+            case Propose propose -> handlePropose(n, s, propose);
+            case Ack ack -> handleAck(n, s, ack);
+            case Commit commit -> handleCommit(s, commit);
+            case Ping ping -> handlePing(n, s, ping);
+            case PingReply reply -> handlePingReply(n, s, reply);
+        };
     }
 
     private static boolean leads(NodeId n, Node s) {

@@ -44,19 +44,14 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.LookForLeader look) {
-            return lookForLeader(n, s, look.epoch(), look.zxid());
-        } else if (event instanceof Event.SendNotification) {
-            return sendNotification(n, s);
-        } else if (event instanceof Event.Decide) {
-            return decide(n, s);
-        } else if (event instanceof Event.Join join) {
-            return join(n, s, join.leader());
-        } else if (event instanceof Event.Restart) {
-            return restart();
-        } else {
-            return receive(n, s, (Notification) ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.LookForLeader look -> lookForLeader(n, s, look.epoch(), look.zxid());
+            case Event.SendNotification _ -> sendNotification(n, s);
+            case Event.Decide _ -> decide(n, s);
+            case Event.Join join -> join(n, s, join.leader());
+            case Event.Restart _ -> restart();
+            case Event.Receive receive -> receive(n, s, (Notification) receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------

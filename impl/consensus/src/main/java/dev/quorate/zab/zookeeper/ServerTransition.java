@@ -65,36 +65,23 @@ public final class ServerTransition {
     }
 
     void take(ServerEvent event) {
-        if (event instanceof ServerEvent.ReceiveMessage receive) {
-            receive(receive.message());
-        } else if (event instanceof ServerEvent.SubmitCommand request) {
-            zab(new Event.ClientRequest(n, request.command()));
-        } else if (event instanceof ServerEvent.BeginRead) {
-            zab(new Event.ReadIndex(n));
-        } else if (event instanceof ServerEvent.CompactHistory compact) {
-            zab(new Event.Compact(n, compact.index()));
-        } else if (event instanceof ServerEvent.KeepAlive) {
-            keepAlive();
-        } else if (event instanceof ServerEvent.CheckQuorum) {
-            checkQuorum();
-        } else if (event instanceof ServerEvent.ReportConnectivity report) {
-            sent.add(new ServerMessage.Connectivity(n, minus(servers, n), report.heard(), report.failures()));
-        } else if (event instanceof ServerEvent.GiveUp) {
-            zab(new Event.Timeout(n));
-        } else if (event instanceof ServerEvent.SendNotifications) {
-            election(new dev.quorate.zab.election.Event.SendNotification(n));
-        } else if (event instanceof ServerEvent.Decide) {
-            election(new dev.quorate.zab.election.Event.Decide(n));
-        } else if (event instanceof ServerEvent.Join join) {
-            election(new dev.quorate.zab.election.Event.Join(n, join.leader()));
-        } else if (event instanceof ServerEvent.Start) {
-            start();
-        } else if (event instanceof ServerEvent.Stop stop) {
-            stop(new Event.Restart(n), stop.boot());
-        } else if (event instanceof ServerEvent.ReplaceServer replacement) {
-            stop(new Event.Replace(n, replacement.epoch()), replacement.boot());
-        } else {
-            throw new IllegalArgumentException("unknown event: " + event);
+        switch (event) {
+            case ServerEvent.ReceiveMessage receive -> receive(receive.message());
+            case ServerEvent.SubmitCommand request -> zab(new Event.ClientRequest(n, request.command()));
+            case ServerEvent.BeginRead _ -> zab(new Event.ReadIndex(n));
+            case ServerEvent.CompactHistory compact -> zab(new Event.Compact(n, compact.index()));
+            case ServerEvent.KeepAlive _ -> keepAlive();
+            case ServerEvent.CheckQuorum _ -> checkQuorum();
+            case ServerEvent.ReportConnectivity report ->
+                sent.add(new ServerMessage.Connectivity(n, minus(servers, n), report.heard(), report.failures()));
+            case ServerEvent.GiveUp _ -> zab(new Event.Timeout(n));
+            case ServerEvent.SendNotifications _ -> election(new dev.quorate.zab.election.Event.SendNotification(n));
+            case ServerEvent.Decide _ -> election(new dev.quorate.zab.election.Event.Decide(n));
+            case ServerEvent.Join join -> election(new dev.quorate.zab.election.Event.Join(n, join.leader()));
+            case ServerEvent.Start _ -> start();
+            case ServerEvent.Stop stop -> stop(new Event.Restart(n), stop.boot());
+            case ServerEvent.ReplaceServer replacement ->
+                stop(new Event.Replace(n, replacement.epoch()), replacement.boot());
         }
     }
 

@@ -62,16 +62,15 @@ final class AnswerBudget {
     }
 
     static long bytes(Answer answer) {
-        if (answer instanceof Answer.Executed executed) {
-            return executed.answers().stream().mapToLong(AnswerBudget::bytes).sum();
-        } else if (answer instanceof Answer.Found found) {
-            return bytes(found.keys());
-        } else if (answer instanceof Answer.Deleted deleted) {
-            return bytes(deleted.previous());
-        }
-        return answer instanceof Answer.Written written
-                ? written.previous().map(AnswerBudget::bytes).orElse(0L)
-                : 0;
+        return switch (answer) {
+            case Answer.Executed executed ->
+                executed.answers().stream().mapToLong(AnswerBudget::bytes).sum();
+            case Answer.Found found -> bytes(found.keys());
+            case Answer.Deleted deleted -> bytes(deleted.previous());
+            case Answer.Written written ->
+                written.previous().map(AnswerBudget::bytes).orElse(0L);
+            default -> 0;
+        };
     }
 
     private static long bytes(List<KeyValue> keys) {

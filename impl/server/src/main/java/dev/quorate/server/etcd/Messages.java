@@ -214,13 +214,11 @@ final class Messages {
         MessageLite response = response(
                 answer, ResponseHeader.newBuilder().setRevision(revision).build());
         ResponseOp.Builder part = ResponseOp.newBuilder();
-        if (response instanceof RangeResponse range) {
-            return part.setResponseRange(range);
-        } else if (response instanceof PutResponse put) {
-            return part.setResponsePut(put);
-        } else if (response instanceof DeleteRangeResponse delete) {
-            return part.setResponseDeleteRange(delete);
-        }
-        return part.setResponseTxn((TxnResponse) response);
+        return switch (response) {
+            case RangeResponse range -> part.setResponseRange(range);
+            case PutResponse put -> part.setResponsePut(put);
+            case DeleteRangeResponse delete -> part.setResponseDeleteRange(delete);
+            default -> part.setResponseTxn((TxnResponse) response);
+        };
     }
 }

@@ -80,21 +80,21 @@ record RequestCost(long bytes, long comparisons) {
     }
 
     private static long memory(Request request) {
-        if (request instanceof Request.Put put) {
-            return (long) PART_BYTES + put.key().length() + put.value().length();
-        } else if (request instanceof Request.Range range) {
-            return memory(range.keys());
-        } else if (request instanceof Request.DeleteRange delete) {
-            return memory(delete.keys());
-        } else if (request instanceof Request.Txn txn) {
-            return txn.allOperations()
-                            .mapToLong(one -> one instanceof Request.Txn ? PART_BYTES : memory(one))
-                            .sum()
-                    + txn.allConditions()
-                            .mapToLong(one -> memory(one.keys()) + valueLength(one))
-                            .sum();
-        }
-        return request instanceof Request.Grant ? PART_BYTES : 0;
+        return switch (request) {
+            case Request.Put put ->
+                (long) PART_BYTES + put.key().length() + put.value().length();
+            case Request.Range range -> memory(range.keys());
+            case Request.DeleteRange delete -> memory(delete.keys());
+            case Request.Txn txn ->
+                txn.allOperations()
+                                .mapToLong(one -> one instanceof Request.Txn ? PART_BYTES : memory(one))
+                                .sum()
+                        + txn.allConditions()
+                                .mapToLong(one -> memory(one.keys()) + valueLength(one))
+                                .sum();
+            case Request.Grant _ -> PART_BYTES;
+            default -> 0;
+        };
     }
 
     private static long memory(KeyRange keys) {

@@ -121,16 +121,16 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
     }
 
     private static DiskRecord change(Node before, Event event, Node after) {
-        if (event instanceof Event.Compact compact) {
-            return new DiskRecord.Compacted(compact.index(), after.snapshot().state());
-        } else if (event instanceof Event.Receive receive && receive.message() instanceof InstallSnapshot install) {
-            return new DiskRecord.Installed(install.snapshot());
-        } else if (event instanceof Event.Receive receive && receive.message() instanceof Accept accept) {
-            return accepted(accept.slot(), after);
-        } else if (event instanceof Event.ClientRequest) {
-            return accepted(after.lastSlot(), after);
-        }
-        return new DiskRecord.Proposed(before.commitIndex(), logAfter(after, before.commitIndex()));
+        return switch (event) {
+            case Event.Compact compact ->
+                new DiskRecord.Compacted(compact.index(), after.snapshot().state());
+            case Event.Receive receive
+            when receive.message() instanceof InstallSnapshot install -> new DiskRecord.Installed(install.snapshot());
+            case Event.Receive receive
+            when receive.message() instanceof Accept accept -> accepted(accept.slot(), after);
+            case Event.ClientRequest _ -> accepted(after.lastSlot(), after);
+            default -> new DiskRecord.Proposed(before.commitIndex(), logAfter(after, before.commitIndex()));
+        };
     }
 
     /**
@@ -154,23 +154,24 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
     public Node replay(Node s, Decoder in) {
         DiskRecord record = RECORDS.read(in);
         long first = s.snapshot().lastIndex();
-        if (record instanceof DiskRecord.Promised promised) {
-            return s.withBallot(promised.ballot());
-        } else if (record instanceof DiskRecord.Accepted accepted) {
-            return accepted(s, accepted.slot(), accepted.proposal(), in);
-        } else if (record instanceof DiskRecord.Proposed proposed) {
-            in.check(proposed.kept() >= first && proposed.kept() <= s.lastSlot(), "proposals that continue the log");
-            return s.withLog(log(s).first((int) (proposed.kept() - first)).plusAll(proposed.proposals()));
-        } else if (record instanceof DiskRecord.Compacted compacted) {
-            return compacted(s, compacted.index(), compacted.state(), in);
-        } else if (record instanceof DiskRecord.Installed installed) {
-            Snapshot snapshot = installed.snapshot();
-            in.check(snapshot.lastIndex() > first, "a snapshot newer than the log's");
-            return s.withSnapshot(snapshot, logAfter(s, snapshot.lastIndex()));
-        } else if (record instanceof DiskRecord.Replaced replaced) {
-            return Node.INITIAL.withBallot(replaced.ballot()).withRecovering(true);
-        }
-        return s.withRecovering(false);
+        return switch (record) {
+            case DiskRecord.Promised promised -> s.withBallot(promised.ballot());
+            case DiskRecord.Accepted accepted -> accepted(s, accepted.slot(), accepted.proposal(), in);
+            case DiskRecord.Proposed proposed -> {
+                in.check(
+                        proposed.kept() >= first && proposed.kept() <= s.lastSlot(), "proposals that continue the log");
+                yield s.withLog(log(s).first((int) (proposed.kept() - first)).plusAll(proposed.proposals()));
+            }
+            case DiskRecord.Compacted compacted -> compacted(s, compacted.index(), compacted.state(), in);
+            case DiskRecord.Installed installed -> {
+                Snapshot snapshot = installed.snapshot();
+                in.check(snapshot.lastIndex() > first, "a snapshot newer than the log's");
+                yield s.withSnapshot(snapshot, logAfter(s, snapshot.lastIndex()));
+            }
+            case DiskRecord.Replaced replaced ->
+                Node.INITIAL.withBallot(replaced.ballot()).withRecovering(true);
+            default -> s.withRecovering(false);
+        };
     }
 
     private static Node accepted(Node s, long slot, Proposal proposal, Decoder in) {

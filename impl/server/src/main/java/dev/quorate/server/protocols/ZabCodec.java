@@ -168,17 +168,16 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
         DiskRecord record = RECORDS.read(in);
         History history = s.zab().history();
         History initial = s.zab().initialHistory();
-        if (record instanceof DiskRecord.Epochs epochs) {
-            return server(epochs, history, initial);
-        } else if (record instanceof DiskRecord.InitialBegun) {
-            return server(epochs(s.zab()), history, history);
-        } else if (record instanceof DiskRecord.OfInitial) {
-            return server(epochs(s.zab()), history, replay(initial, RECORDS.read(in), in));
-        } else if (record instanceof DiskRecord.InitialAdopted) {
-            in.check(initial.length() > 0, "an initial history to adopt");
-            return server(epochs(s.zab()), initial, History.EMPTY);
-        }
-        return server(epochs(s.zab()), replay(history, record, in), initial);
+        return switch (record) {
+            case DiskRecord.Epochs epochs -> server(epochs, history, initial);
+            case DiskRecord.InitialBegun _ -> server(epochs(s.zab()), history, history);
+            case DiskRecord.OfInitial _ -> server(epochs(s.zab()), history, replay(initial, RECORDS.read(in), in));
+            case DiskRecord.InitialAdopted _ -> {
+                in.check(initial.length() > 0, "an initial history to adopt");
+                yield server(epochs(s.zab()), initial, History.EMPTY);
+            }
+            default -> server(epochs(s.zab()), replay(history, record, in), initial);
+        };
     }
 
     /** The lost records may have begun an initial history. */

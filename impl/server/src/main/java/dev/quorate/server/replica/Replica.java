@@ -428,23 +428,17 @@ public final class Replica<S, E, M> implements Turns {
     // Inputs.
 
     private void take(Input input) {
-        if (input instanceof Input.Received received) {
-            receive(received);
-        } else if (input instanceof Input.Submit submit) {
-            requests.add(submit);
-        } else if (input instanceof Input.Read read) {
-            requests.add(read);
-        } else if (input instanceof Input.Announce announce) {
-            requests.add(announce);
-        } else if (input instanceof Input.Transfer transfer) {
-            requests.transfer(transfer);
-        } else if (input instanceof Input.Configure configure) {
-            configure(configure);
-        } else if (input instanceof Input.Barrier barrier) {
-            held.drop();
-            driver.afterSteps(barrier.task());
-        } else {
-            throw new IllegalArgumentException("unknown input: " + input);
+        switch (input) {
+            case Input.Received received -> receive(received);
+            case Input.Submit submit -> requests.add(submit);
+            case Input.Read read -> requests.add(read);
+            case Input.Announce announce -> requests.add(announce);
+            case Input.Transfer transfer -> requests.transfer(transfer);
+            case Input.Configure configure -> configure(configure);
+            case Input.Barrier barrier -> {
+                held.drop();
+                driver.afterSteps(barrier.task());
+            }
         }
     }
 

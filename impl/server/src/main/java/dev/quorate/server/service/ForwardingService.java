@@ -578,25 +578,23 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         Step<Node, Message> step = core.step(node, event);
         node = step.state();
         for (Message message : step.messages()) {
-            if (message instanceof Message.Forward m) {
-                send(m.to(), m, peers::send);
-            } else if (message instanceof Message.Question m) {
-                send(m.to(), m, peers::send);
-            } else if (message instanceof Message.Confirmation m) {
-                send(m.to(), m, peers::send);
-            } else if (message instanceof Message.Propose m) {
-                m.commands().forEach(command -> inputs.add(new Input.Submit(command, Priority.NORMAL)));
-            } else if (message instanceof Message.Decide m) {
-                Priority priority = m.decision() instanceof Decision.Expire ? Priority.URGENT : Priority.FIRST;
-                inputs.add(new Input.Submit(CommandFormat.DECISIONS.write(m.decision()), priority));
-            } else if (message instanceof Message.Confirm m) {
-                inputs.add(new Input.Read(reply -> {
-                    if (reply instanceof Reply.Current) {
-                        step(new Event.Confirmed(self, m, view()));
-                    }
-                }));
-            } else {
-                tell(listener.orElseThrow(), message, event);
+            switch (message) {
+                case Message.Forward m -> send(m.to(), m, peers::send);
+                case Message.Question m -> send(m.to(), m, peers::send);
+                case Message.Confirmation m -> send(m.to(), m, peers::send);
+                case Message.Propose m ->
+                    m.commands().forEach(command -> inputs.add(new Input.Submit(command, Priority.NORMAL)));
+                case Message.Decide m -> {
+                    Priority priority = m.decision() instanceof Decision.Expire ? Priority.URGENT : Priority.FIRST;
+                    inputs.add(new Input.Submit(CommandFormat.DECISIONS.write(m.decision()), priority));
+                }
+                case Message.Confirm m ->
+                    inputs.add(new Input.Read(reply -> {
+                        if (reply instanceof Reply.Current) {
+                            step(new Event.Confirmed(self, m, view()));
+                        }
+                    }));
+                default -> tell(listener.orElseThrow(), message, event);
             }
         }
     }

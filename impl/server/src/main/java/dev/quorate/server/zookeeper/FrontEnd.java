@@ -156,19 +156,19 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     }
 
     private static long bytes(Operation operation) {
-        if (operation instanceof Operation.Multi multi) {
-            return multi.operations().stream().mapToLong(FrontEnd::bytes).sum();
-        } else if (operation instanceof Operation.Create create) {
-            return pathBytes(create.path())
-                    + aclBytes(create.acl())
-                    + create.data().orElse("").length();
-        } else if (operation instanceof Operation.SetData set) {
-            return pathBytes(set.path()) + set.data().orElse("").length();
-        } else if (operation instanceof Operation.SetAcl set) {
-            return pathBytes(set.path()) + aclBytes(set.acl());
-        }
-        return pathBytes(
-                operation instanceof Operation.Delete delete ? delete.path() : ((Operation.Check) operation).path());
+        return switch (operation) {
+            case Operation.Multi multi ->
+                multi.operations().stream().mapToLong(FrontEnd::bytes).sum();
+            case Operation.Create create ->
+                pathBytes(create.path())
+                        + aclBytes(create.acl())
+                        + create.data().orElse("").length();
+            case Operation.SetData set ->
+                pathBytes(set.path()) + set.data().orElse("").length();
+            case Operation.SetAcl set -> pathBytes(set.path()) + aclBytes(set.acl());
+            case Operation.Delete delete -> pathBytes(delete.path());
+            case Operation.Check check -> pathBytes(check.path());
+        };
     }
 
     private static long pathBytes(String path) {

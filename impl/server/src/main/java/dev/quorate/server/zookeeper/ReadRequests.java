@@ -60,7 +60,7 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
         if (LISTS.contains(code)) {
             place.markAsLong();
         }
-        switch (code) {
+        return switch (code) {
             case EXISTS, GET_DATA, GET_CHILDREN, GET_CHILDREN2 -> {
                 // These requests have the same fields.
                 GetDataRequest get = Packets.read(packet, new GetDataRequest());
@@ -68,31 +68,27 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
                 if (code == OpCode.GET_DATA && connection.replies.size() > 1 && hasLongData(path)) {
                     place.markAsLong();
                 }
-                return () -> reply(code, znode(code, path, get.getWatch()));
+                yield () -> reply(code, znode(code, path, get.getWatch()));
             }
             case GET_ACL -> {
                 String path =
                         Packets.path(Packets.read(packet, new GetACLRequest()).getPath());
-                return () -> reply(code, Reads.getAcl(state(), path, identities()));
+                yield () -> reply(code, Reads.getAcl(state(), path, identities()));
             }
             case GET_ALL_CHILDREN_NUMBER -> {
                 String path = Packets.path(
                         Packets.read(packet, new GetAllChildrenNumberRequest()).getPath());
-                return () -> reply(code, Reads.getAllChildrenNumber(state(), path, identities()));
+                yield () -> reply(code, Reads.getAllChildrenNumber(state(), path, identities()));
             }
             case GET_EPHEMERALS -> {
                 String prefix = Objects.requireNonNullElse(
                         Packets.read(packet, new GetEphemeralsRequest()).getPrefixPath(), "");
-                return () -> reply(code, Reads.getEphemerals(state(), client.session(), prefix));
+                yield () -> reply(code, Reads.getEphemerals(state(), client.session(), prefix));
             }
-            case WHO_AM_I -> {
-                return () -> whoAmI(identities());
-            }
-            case MULTI_READ -> {
-                return several(packet, place);
-            }
+            case WHO_AM_I -> () -> whoAmI(identities());
+            case MULTI_READ -> several(packet, place);
             default -> throw new IOException(code + " is not a read");
-        }
+        };
     }
 
     private boolean hasLongData(String path) {
@@ -157,20 +153,17 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
     }
 
     private static Record record(OpCode code, Answer answer) {
-        if (answer instanceof Answer.Exists exists) {
-            return new ExistsResponse(Records.record(exists.stat()));
-        } else if (answer instanceof Answer.Data data) {
-            return new GetDataResponse(Records.data(data.data()), Records.record(data.stat()));
-        } else if (answer instanceof Answer.Children children) {
-            return code == OpCode.GET_CHILDREN
-                    ? new GetChildrenResponse(children.names())
-                    : new GetChildren2Response(children.names(), Records.record(children.stat()));
-        } else if (answer instanceof Answer.Acls acls) {
-            return new GetACLResponse(Records.records(acls.acl()), Records.record(acls.stat()));
-        } else if (answer instanceof Answer.Count count) {
-            return new GetAllChildrenNumberResponse(count.number());
-        }
-        return new GetEphemeralsResponse(((Answer.Paths) answer).paths());
+        return switch (answer) {
+            case Answer.Exists exists -> new ExistsResponse(Records.record(exists.stat()));
+            case Answer.Data data -> new GetDataResponse(Records.data(data.data()), Records.record(data.stat()));
+            case Answer.Children children ->
+                code == OpCode.GET_CHILDREN
+                        ? new GetChildrenResponse(children.names())
+                        : new GetChildren2Response(children.names(), Records.record(children.stat()));
+            case Answer.Acls acls -> new GetACLResponse(Records.records(acls.acl()), Records.record(acls.stat()));
+            case Answer.Count count -> new GetAllChildrenNumberResponse(count.number());
+            default -> new GetEphemeralsResponse(((Answer.Paths) answer).paths());
+        };
     }
 
     /** A thousand such replies may wait for one client, so they must not have copies of its names. */

@@ -25,12 +25,12 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
      * @throws IOException if the packet does not contain such a request
      */
     Supplier<ReplyBody> read(OpCode code, ByteBuf packet) throws IOException {
-        switch (code) {
+        return switch (code) {
             case ADD_WATCH -> {
                 AddWatchRequest add = Packets.read(packet, new AddWatchRequest());
                 String path = Packets.path(add.getPath());
                 Watches.Type type = persistent(add.getMode());
-                return () -> {
+                yield () -> {
                     frontEnd.watch(client, path, type);
                     return ReplyBody.of(new ErrorResponse(ErrorCode.OK.number()));
                 };
@@ -40,7 +40,7 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                 CheckWatchesRequest check = Packets.read(packet, new CheckWatchesRequest());
                 String path = check.getPath();
                 List<Watches.Type> types = types(check.getType());
-                return () -> path != null && frontEnd.find(client, path, types, code == OpCode.REMOVE_WATCHES)
+                yield () -> path != null && frontEnd.find(client, path, types, code == OpCode.REMOVE_WATCHES)
                         ? ReplyBody.of()
                         : ReplyBody.failed(ErrorCode.NO_WATCHER);
             }
@@ -53,7 +53,7 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                 List<String> children = paths(set.getChildWatches());
                 List<String> persistent = paths(set.getPersistentWatches());
                 List<String> recursive = paths(set.getPersistentRecursiveWatches());
-                return () -> {
+                yield () -> {
                     persistent.forEach(path -> frontEnd.watch(client, path, Watches.Type.PERSISTENT));
                     recursive.forEach(path -> frontEnd.watch(client, path, Watches.Type.RECURSIVE));
                     frontEnd.resume(client, set.getRelativeZxid(), data, absent, children)
@@ -66,7 +66,7 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                 };
             }
             default -> throw new IOException(code + " does not concern watches");
-        }
+        };
     }
 
     /** Older clients have no persistent watches. */

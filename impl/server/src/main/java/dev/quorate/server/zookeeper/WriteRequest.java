@@ -48,11 +48,11 @@ record WriteRequest(OpCode code, Operation operation, List<WriteRequest> parts) 
     }
 
     private static Operation operation(OpCode code, ByteBuf packet) throws IOException, RequestException {
-        switch (code) {
+        return switch (code) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> {
                 CreateRequest create = Packets.read(packet, new CreateRequest());
                 long ttl = code == OpCode.CREATE_TTL ? Packets.archive(packet).readLong("ttl") : NO_TIME_TO_LIVE;
-                return new Operation.Create(
+                yield new Operation.Create(
                         Packets.path(create.getPath()),
                         Records.data(create.getData()),
                         Records.acl(create.getAcl()),
@@ -62,23 +62,22 @@ record WriteRequest(OpCode code, Operation operation, List<WriteRequest> parts) 
 
             case DELETE -> {
                 DeleteRequest delete = Packets.read(packet, new DeleteRequest());
-                return new Operation.Delete(Packets.path(delete.getPath()), delete.getVersion());
+                yield new Operation.Delete(Packets.path(delete.getPath()), delete.getVersion());
             }
             case SET_DATA -> {
                 SetDataRequest set = Packets.read(packet, new SetDataRequest());
-                return new Operation.SetData(
-                        Packets.path(set.getPath()), Records.data(set.getData()), set.getVersion());
+                yield new Operation.SetData(Packets.path(set.getPath()), Records.data(set.getData()), set.getVersion());
             }
             case SET_ACL -> {
                 SetACLRequest set = Packets.read(packet, new SetACLRequest());
-                return new Operation.SetAcl(Packets.path(set.getPath()), Records.acl(set.getAcl()), set.getVersion());
+                yield new Operation.SetAcl(Packets.path(set.getPath()), Records.acl(set.getAcl()), set.getVersion());
             }
             case CHECK -> {
                 CheckVersionRequest check = Packets.read(packet, new CheckVersionRequest());
-                return new Operation.Check(Packets.path(check.getPath()), check.getVersion());
+                yield new Operation.Check(Packets.path(check.getPath()), check.getVersion());
             }
             default -> throw new IOException(code + " is not a write");
-        }
+        };
     }
 
     private static CreateMode mode(int flags) throws RequestException {
@@ -96,31 +95,32 @@ record WriteRequest(OpCode code, Operation operation, List<WriteRequest> parts) 
 
     /** The reply that shows an answer to the client. */
     ReplyBody reply(Answer answer) {
-        if (answer instanceof Answer.Failed failed) {
-            return ReplyBody.failed(failed.error());
-        } else if (answer instanceof Answer.Answers answers) {
-            List<Record> records = new ArrayList<>();
-            for (int i = 0; i < parts.size(); i++) {
-                WriteRequest part = parts.get(i);
-                // ZooKeeper's client knows no result with the other two codes.
-                boolean isCreate2 = part.code == OpCode.CREATE_CONTAINER || part.code == OpCode.CREATE_TTL;
-                records.addAll(Multi.part(
-                        isCreate2 ? OpCode.CREATE2 : part.code,
-                        part.reply(answers.answers().get(i))));
+        return switch (answer) {
+            case Answer.Failed failed -> ReplyBody.failed(failed.error());
+            case Answer.Answers answers -> {
+                List<Record> records = new ArrayList<>();
+                for (int i = 0; i < parts.size(); i++) {
+                    WriteRequest part = parts.get(i);
+                    // ZooKeeper's client knows no result with the other two codes.
+                    boolean isCreate2 = part.code == OpCode.CREATE_CONTAINER || part.code == OpCode.CREATE_TTL;
+                    records.addAll(Multi.part(
+                            isCreate2 ? OpCode.CREATE2 : part.code,
+                            part.reply(answers.answers().get(i))));
+                }
+                records.add(Multi.END);
+                yield ReplyBody.of(records);
             }
-            records.add(Multi.END);
-            return ReplyBody.of(records);
-        } else if (answer instanceof Answer.Created created) {
-            return ReplyBody.of(
-                    code == OpCode.CREATE
-                            ? new CreateResponse(created.path())
-                            : new Create2Response(created.path(), Records.record(created.stat())));
-        } else if (answer instanceof Answer.Changed changed) {
-            return ReplyBody.of(
-                    code == OpCode.SET_ACL
-                            ? new SetACLResponse(Records.record(changed.stat()))
-                            : new SetDataResponse(Records.record(changed.stat())));
-        }
-        return ReplyBody.of();
+            case Answer.Created created ->
+                ReplyBody.of(
+                        code == OpCode.CREATE
+                                ? new CreateResponse(created.path())
+                                : new Create2Response(created.path(), Records.record(created.stat())));
+            case Answer.Changed changed ->
+                ReplyBody.of(
+                        code == OpCode.SET_ACL
+                                ? new SetACLResponse(Records.record(changed.stat()))
+                                : new SetDataResponse(Records.record(changed.stat())));
+            default -> ReplyBody.of();
+        };
     }
 }

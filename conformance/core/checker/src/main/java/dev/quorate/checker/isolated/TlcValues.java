@@ -120,35 +120,31 @@ public final class TlcValues {
 
     /** Converts a value. */
     public static Value toValue(Object value) {
-        if (value instanceof IntValue integer) {
-            return Value.of(integer.val);
-        } else if (value instanceof StringValue string) {
-            return Value.of(string.val.toString());
-        } else if (value instanceof ModelValue model) {
-            return Value.model(model.val.toString());
-        } else if (value instanceof BoolValue bool) {
-            return Value.of(bool.val);
-        } else if (value instanceof RecordValue record) {
-            Map<String, Value> fields = new TreeMap<>();
-            for (int i = 0; i < record.names.length; i++) {
-                fields.put(record.names[i].toString(), toValue(record.values[i]));
+        return switch (value) {
+            case IntValue integer -> Value.of(integer.val);
+            case StringValue string -> Value.of(string.val.toString());
+            case ModelValue model -> Value.model(model.val.toString());
+            case BoolValue bool -> Value.of(bool.val);
+            case RecordValue record -> {
+                Map<String, Value> fields = new TreeMap<>();
+                for (int i = 0; i < record.names.length; i++) {
+                    fields.put(record.names[i].toString(), toValue(record.values[i]));
+                }
+                yield Value.record(fields);
             }
-            return Value.record(fields);
-        } else if (value instanceof TupleValue tuple) {
-            return Value.sequence(toValues(tuple.elems));
-        } else if (value instanceof FcnRcdValue function) {
-            Object[] keys = keys(function);
-            Map<Value, Value> mappings = new HashMap<>();
-            for (int i = 0; i < keys.length; i++) {
-                mappings.put(toValue(keys[i]), toValue(function.values[i]));
+            case TupleValue tuple -> Value.sequence(toValues(tuple.elems));
+            case FcnRcdValue function -> {
+                Object[] keys = keys(function);
+                Map<Value, Value> mappings = new HashMap<>();
+                for (int i = 0; i < keys.length; i++) {
+                    mappings.put(toValue(keys[i]), toValue(function.values[i]));
+                }
+                yield Value.function(mappings);
             }
-            return Value.function(mappings);
-        } else if (value instanceof SetEnumValue set) {
-            return Value.set(toValues(elements(set)));
-        } else if (value instanceof FcnLambdaValue lazy) {
-            return toValue(lazy.toFcnRcd());
-        }
-        return ValueParser.parse(value.toString());
+            case SetEnumValue set -> Value.set(toValues(elements(set)));
+            case FcnLambdaValue lazy -> toValue(lazy.toFcnRcd());
+            default -> ValueParser.parse(value.toString());
+        };
     }
 
     /** Whether the value is a set. */
@@ -158,38 +154,38 @@ public final class TlcValues {
 
     /** The domain of a function or sequence. {@link #values} returns the results in the same order. */
     public static Object[] keys(Object value) {
-        if (value instanceof FcnRcdValue function) {
-            if (function.domain != null) {
-                return function.domain;
+        return switch (value) {
+            case FcnRcdValue function -> {
+                if (function.domain != null) {
+                    yield function.domain;
+                }
+                IntervalValue interval = function.intv;
+                Object[] keys = new Object[function.values.length];
+                for (int i = 0; i < keys.length; i++) {
+                    keys[i] = IntValue.gen(interval.low + i);
+                }
+                yield keys;
             }
-            IntervalValue interval = function.intv;
-            Object[] keys = new Object[function.values.length];
-            for (int i = 0; i < keys.length; i++) {
-                keys[i] = IntValue.gen(interval.low + i);
+            case TupleValue tuple -> {
+                Object[] keys = new Object[tuple.elems.length];
+                for (int i = 0; i < keys.length; i++) {
+                    keys[i] = IntValue.gen(i + 1);
+                }
+                yield keys;
             }
-            return keys;
-        } else if (value instanceof TupleValue tuple) {
-            Object[] keys = new Object[tuple.elems.length];
-            for (int i = 0; i < keys.length; i++) {
-                keys[i] = IntValue.gen(i + 1);
-            }
-            return keys;
-        } else if (value instanceof FcnLambdaValue lazy) {
-            return keys(lazy.toFcnRcd());
-        }
-        throw new IllegalArgumentException("expected a function or a sequence, found " + value);
+            case FcnLambdaValue lazy -> keys(lazy.toFcnRcd());
+            default -> throw new IllegalArgumentException("expected a function or a sequence, found " + value);
+        };
     }
 
     /** The results of a function or sequence. */
     public static Object[] values(Object value) {
-        if (value instanceof FcnRcdValue function) {
-            return function.values;
-        } else if (value instanceof TupleValue tuple) {
-            return tuple.elems;
-        } else if (value instanceof FcnLambdaValue lazy) {
-            return values(lazy.toFcnRcd());
-        }
-        throw new IllegalArgumentException("expected a function or a sequence, found " + value);
+        return switch (value) {
+            case FcnRcdValue function -> function.values;
+            case TupleValue tuple -> tuple.elems;
+            case FcnLambdaValue lazy -> values(lazy.toFcnRcd());
+            default -> throw new IllegalArgumentException("expected a function or a sequence, found " + value);
+        };
     }
 
     /** The elements of a set, without duplicates. */

@@ -110,25 +110,24 @@ public final class Counterexample {
 
     /** Unlike TLC, this writes a function as a record only if TLA+ allows the names of its fields. */
     private static String text(Value value) {
-        if (value instanceof Value.SetValue set) {
-            return set.elements().stream()
-                    .map(Counterexample::text)
-                    .sorted()
-                    .collect(Collectors.joining(", ", "{", "}"));
-        } else if (value instanceof Value.Seq sequence) {
-            return sequence.elements().stream().map(Counterexample::text).collect(Collectors.joining(", ", "<<", ">>"));
-        } else if (value instanceof Value.Rec record
-                && record.fields().keySet().stream().allMatch(Counterexample::isName)) {
-            return record.fields().entrySet().stream()
-                    .map(field -> field.getKey() + " |-> " + text(field.getValue()))
-                    .collect(Collectors.joining(", ", "[", "]"));
-        }
-        return value.isFunction()
-                ? value.asMappings().entrySet().stream()
-                        .map(each -> text(each.getKey()) + " :> " + text(each.getValue()))
-                        .sorted()
-                        .collect(Collectors.joining(" @@ ", "(", ")"))
-                : value.toString();
+        return switch (value) {
+            case Value.SetValue set ->
+                set.elements().stream().map(Counterexample::text).sorted().collect(Collectors.joining(", ", "{", "}"));
+            case Value.Seq sequence ->
+                sequence.elements().stream().map(Counterexample::text).collect(Collectors.joining(", ", "<<", ">>"));
+            case Value.Rec record
+            when record.fields().keySet().stream().allMatch(Counterexample::isName) ->
+                record.fields().entrySet().stream()
+                        .map(field -> field.getKey() + " |-> " + text(field.getValue()))
+                        .collect(Collectors.joining(", ", "[", "]"));
+            default ->
+                value.isFunction()
+                        ? value.asMappings().entrySet().stream()
+                                .map(each -> text(each.getKey()) + " :> " + text(each.getValue()))
+                                .sorted()
+                                .collect(Collectors.joining(" @@ ", "(", ")"))
+                        : value.toString();
+        };
     }
 
     private static boolean isName(String field) {

@@ -75,16 +75,16 @@ public final class ValueParser {
      * strings as a record, such as {@code [node-1 |-> 0]}.
      */
     public static String textOf(Value value) {
-        if (value instanceof Value.Seq sequence) {
-            return sequence.elements().stream().map(ValueParser::textOf).collect(Collectors.joining(",", "<<", ">>"));
-        } else if (value instanceof Value.SetValue set) {
-            return set.elements().stream().map(ValueParser::textOf).sorted().collect(Collectors.joining(",", "{", "}"));
-        } else if (value instanceof Value.Rec record) {
-            return function(record.fields(), name -> Value.of(name).toString());
-        } else if (value instanceof Value.Fun function) {
-            return function(function.mappings(), ValueParser::textOf);
-        }
-        return value.toString();
+        return switch (value) {
+            case Value.Seq sequence ->
+                sequence.elements().stream().map(ValueParser::textOf).collect(Collectors.joining(",", "<<", ">>"));
+            case Value.SetValue set ->
+                set.elements().stream().map(ValueParser::textOf).sorted().collect(Collectors.joining(",", "{", "}"));
+            case Value.Rec record ->
+                function(record.fields(), name -> Value.of(name).toString());
+            case Value.Fun function -> function(function.mappings(), ValueParser::textOf);
+            default -> value.toString();
+        };
     }
 
     private static <K> String function(Map<K, Value> mappings, Function<K, String> argument) {

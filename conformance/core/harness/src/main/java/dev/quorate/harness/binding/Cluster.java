@@ -169,14 +169,14 @@ public record Cluster<S, E, M, G>(
     }
 
     private Transit<M> messagesAfter(Choice<E, M> fault) {
-        if (fault instanceof Choice.InNetwork<E, M> inNetwork) {
-            return transit.with(transit.network().after(inNetwork.incident()));
-        } else if (fault instanceof Choice.Delay<E, M> delay) {
-            return transit.delaying(delay.letter());
-        } else if (fault instanceof Choice.Drop<E, M> drop) {
-            return transit.without(drop.letter());
-        }
-        return fault instanceof Choice.Duplicate<E, M> duplicate ? transit.with(duplicate.letter()) : transit;
+        return switch (fault) {
+            case Choice.InNetwork<E, M> inNetwork ->
+                transit.with(transit.network().after(inNetwork.incident()));
+            case Choice.Delay<E, M> delay -> transit.delaying(delay.letter());
+            case Choice.Drop<E, M> drop -> transit.without(drop.letter());
+            case Choice.Duplicate<E, M> duplicate -> transit.with(duplicate.letter());
+            default -> transit;
+        };
     }
 
     /** This state without the messages that can no longer arrive. */

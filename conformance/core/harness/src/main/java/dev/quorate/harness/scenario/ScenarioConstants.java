@@ -47,18 +47,21 @@ final class ScenarioConstants {
     }
 
     private static Value read(String text, Value example) {
-        if (example instanceof Value.Int) {
-            long number = (long) Notation.read(text, long.class);
-            if (number < 1) {
-                throw new BadInputException("expected a number above 0, found " + number);
+        return switch (example) {
+            case Value.Int _ -> {
+                long number = (long) Notation.read(text, long.class);
+                if (number < 1) {
+                    throw new BadInputException("expected a number above 0, found " + number);
+                }
+                yield Value.of(number);
             }
-            return Value.of(number);
-        } else if (example instanceof Value.Bool && text.matches("true|false")) {
-            return Value.of(text.equals("true"));
-        } else if (example instanceof Value.SetValue && text.matches("\\{[\\w ]*}")) {
-            return Value.set(Notation.elements(text).stream().map(Value::model).toList());
-        }
-        throw new BadInputException("expected %s, found \"%s\""
-                .formatted(example instanceof Value.Bool ? "true or false" : "a set such as {n1 n2}", text));
+            case Value.Bool _ when text.matches("true|false") -> Value.of(text.equals("true"));
+            case Value.SetValue _
+            when text.matches("\\{[\\w ]*}") ->
+                Value.set(Notation.elements(text).stream().map(Value::model).toList());
+            default ->
+                throw new BadInputException("expected %s, found \"%s\""
+                        .formatted(example instanceof Value.Bool ? "true or false" : "a set such as {n1 n2}", text));
+        };
     }
 }

@@ -65,14 +65,12 @@ public final class HistoryObserver<S, E, M> implements Observer<S, E, M> {
 
     /** The name that a history has for an operation. */
     public static String function(Operation operation) {
-        if (operation instanceof Put) {
-            return "put";
-        } else if (operation instanceof Delete) {
-            return "delete";
-        } else if (operation instanceof CompareAndSet) {
-            return isProposal(operation) ? "propose" : "cas";
-        }
-        return "get";
+        return switch (operation) {
+            case Put _ -> "put";
+            case Delete _ -> "delete";
+            case CompareAndSet _ -> isProposal(operation) ? "propose" : "cas";
+            default -> "get";
+        };
     }
 
     /** The argument that a history has for an operation. The values that clients write are numbers. */

@@ -37,14 +37,12 @@ final class Relay implements Protocol<Node, Event, Message> {
 
     @Override
     public Step<Node, Message> step(Node s, Event event) {
-        if (event instanceof Event.Connect e) {
-            return connect(s, e);
-        } else if (event instanceof Event.Count e) {
-            return count(s, e);
-        } else if (event instanceof Event.Receive e) {
-            return receive(s, e);
-        }
-        return Step.to(Node.INITIAL);
+        return switch (event) {
+            case Event.Connect e -> connect(s, e);
+            case Event.Count e -> count(s, e);
+            case Event.Receive e -> receive(s, e);
+            default -> Step.to(Node.INITIAL);
+        };
     }
 
     private static Step<Node, Message> connect(Node s, Event.Connect e) {

@@ -101,17 +101,19 @@ final class MultiPaxosCompleteProperties {
     }
 
     private static Optional<Command> arrived(Node before, Event event, long slot) {
-        if (event instanceof Event.ClientRequest request) {
-            return Optional.of(request.command());
-        } else if (event instanceof Event.Receive receive && receive.message() instanceof Accept accept) {
-            return Optional.of(accept.command());
-        } else if (event instanceof Event.Receive receive && receive.message() instanceof Promise promise) {
-            int i = Math.toIntExact(slot - before.commitIndex() - 1);
-            Proposal own = i < before.adopted().size() ? before.adopted().get(i) : Proposal.HOLE;
-            Proposal told = i < promise.accepted().size() ? promise.accepted().get(i) : Proposal.HOLE;
-            return told.ballot() > own.ballot() ? told.command() : own.command();
-        }
-        return Optional.empty();
+        return switch (event) {
+            case Event.ClientRequest request -> Optional.of(request.command());
+            case Event.Receive receive when receive.message() instanceof Accept accept -> Optional.of(accept.command());
+            case Event.Receive receive
+            when receive.message() instanceof Promise promise -> {
+                int i = Math.toIntExact(slot - before.commitIndex() - 1);
+                Proposal own = i < before.adopted().size() ? before.adopted().get(i) : Proposal.HOLE;
+                Proposal told =
+                        i < promise.accepted().size() ? promise.accepted().get(i) : Proposal.HOLE;
+                yield told.ballot() > own.ballot() ? told.command() : own.command();
+            }
+            default -> Optional.empty();
+        };
     }
 
     /** A node gives up a proposal only for one of a higher ballot, or for a snapshot. */

@@ -62,16 +62,16 @@ final class MultiPaxosProperties {
     }
 
     private static Stream<Command> arrived(Node before, Event event, int slot) {
-        if (event instanceof Event.ClientRequest request) {
-            return Stream.of(request.command());
-        } else if (event instanceof Event.Receive receive && receive.message() instanceof Accept accept) {
-            return Stream.of(accept.command());
-        } else if (event instanceof Event.Receive receive && receive.message() instanceof Promise promise) {
-            return Stream.concat(before.promises().values().stream(), Stream.of(promise.accepted()))
-                    .filter(accepted -> accepted.containsKey(slot))
-                    .map(accepted -> accepted.get(slot).command());
-        }
-        return Stream.empty();
+        return switch (event) {
+            case Event.ClientRequest request -> Stream.of(request.command());
+            case Event.Receive receive when receive.message() instanceof Accept accept -> Stream.of(accept.command());
+            case Event.Receive receive
+            when receive.message() instanceof Promise promise ->
+                Stream.concat(before.promises().values().stream(), Stream.of(promise.accepted()))
+                        .filter(accepted -> accepted.containsKey(slot))
+                        .map(accepted -> accepted.get(slot).command());
+            default -> Stream.empty();
+        };
     }
 
     /** The slots in which a node has accepted another proposal than before. */

@@ -63,28 +63,32 @@ final class EtcdSession implements ClientSession {
         // In the protocol of etcd, the text identifies an error. Its own clients compare it, too.
         Consumer<StatusException> failed =
                 why -> answered.accept(why.getMessage().endsWith("no leader") ? new NotDone() : new Unknown());
-        if (operation instanceof Put put) {
-            call("KV/Put", put(key, put.value()), done, failed);
-        } else if (operation instanceof CompareAndSet cas) {
-            Compare.Builder condition = Compare.newBuilder().setKey(key);
-            cas.expected()
-                    .ifPresentOrElse(
-                            value -> condition
-                                    .setTarget(Compare.CompareTarget.VALUE)
-                                    .setValue(ByteString.copyFromUtf8(value)),
-                            () -> condition.setVersion(0));
-            call(
-                    "KV/Txn",
-                    TxnRequest.newBuilder()
-                            .addCompare(condition)
-                            .addSuccess(RequestOp.newBuilder().setRequestPut(put(key, cas.value())))
-                            .build(),
-                    done,
-                    failed);
-        } else if (operation instanceof Delete) {
-            call("KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(key).build(), done, failed);
-        } else {
-            call("KV/Range", RangeRequest.newBuilder().setKey(key).build(), done, failed);
+        switch (operation) {
+            case Put put -> call("KV/Put", put(key, put.value()), done, failed);
+            case CompareAndSet cas -> {
+                Compare.Builder condition = Compare.newBuilder().setKey(key);
+                cas.expected()
+                        .ifPresentOrElse(
+                                value -> condition
+                                        .setTarget(Compare.CompareTarget.VALUE)
+                                        .setValue(ByteString.copyFromUtf8(value)),
+                                () -> condition.setVersion(0));
+                call(
+                        "KV/Txn",
+                        TxnRequest.newBuilder()
+                                .addCompare(condition)
+                                .addSuccess(RequestOp.newBuilder().setRequestPut(put(key, cas.value())))
+                                .build(),
+                        done,
+                        failed);
+            }
+            case Delete _ ->
+                call(
+                        "KV/DeleteRange",
+                        DeleteRangeRequest.newBuilder().setKey(key).build(),
+                        done,
+                        failed);
+            default -> call("KV/Range", RangeRequest.newBuilder().setKey(key).build(), done, failed);
         }
     }
 

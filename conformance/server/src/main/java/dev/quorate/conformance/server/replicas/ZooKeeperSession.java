@@ -104,19 +104,23 @@ final class ZooKeeperSession implements ClientSession {
     public void request(Operation operation, Consumer<Reply> answered) {
         String path = "/" + operation.key();
         Consumer<BinaryInputArchive> reply = in -> answered.accept(reply(operation, in));
-        if (operation instanceof Put put) {
-            send(
-                    reply,
-                    header(SET_DATA),
-                    new SetDataRequest(path, put.value().getBytes(StandardCharsets.UTF_8), ANY_VERSION));
-        } else if (operation instanceof CompareAndSet cas) {
-            send(reply, header(CREATE), new CreateRequest(path, cas.value().getBytes(StandardCharsets.UTF_8), OPEN, 0));
-        } else if (operation instanceof Delete) {
-            send(reply, header(DELETE), new DeleteRequest(path, ANY_VERSION));
-        } else {
-            // Only a read after a sync is linearizable.
-            send(this::header, header(SYNC), new SyncRequest(path));
-            send(reply, header(GET_DATA), new GetDataRequest(path, false));
+        switch (operation) {
+            case Put put ->
+                send(
+                        reply,
+                        header(SET_DATA),
+                        new SetDataRequest(path, put.value().getBytes(StandardCharsets.UTF_8), ANY_VERSION));
+            case CompareAndSet cas ->
+                send(
+                        reply,
+                        header(CREATE),
+                        new CreateRequest(path, cas.value().getBytes(StandardCharsets.UTF_8), OPEN, 0));
+            case Delete _ -> send(reply, header(DELETE), new DeleteRequest(path, ANY_VERSION));
+            default -> {
+                // Only a read after a sync is linearizable.
+                send(this::header, header(SYNC), new SyncRequest(path));
+                send(reply, header(GET_DATA), new GetDataRequest(path, false));
+            }
         }
     }
 

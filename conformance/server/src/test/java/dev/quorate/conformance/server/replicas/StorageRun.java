@@ -115,20 +115,22 @@ final class StorageRun {
 
     private void perform(Action action) {
         Storage s = storage.orElseThrow();
-        if (action instanceof Append append) {
-            s.append(record(next, append.length()));
-            pending.add(next++);
-        } else if (action instanceof Sync) {
-            sync(s);
-        } else if (action instanceof Roll) {
-            sync(s);
-            roll(s);
-        } else if (action instanceof SaveCheckpoint) {
-            saveCheckpoint(s);
-        } else {
-            s.close();
-            pending.clear();
-            start();
+        switch (action) {
+            case Append append -> {
+                s.append(record(next, append.length()));
+                pending.add(next++);
+            }
+            case Sync _ -> sync(s);
+            case Roll _ -> {
+                sync(s);
+                roll(s);
+            }
+            case SaveCheckpoint _ -> saveCheckpoint(s);
+            default -> {
+                s.close();
+                pending.clear();
+                start();
+            }
         }
         assertEquals(synced.size() + pending.size(), storage.orElseThrow().position(), "position");
     }

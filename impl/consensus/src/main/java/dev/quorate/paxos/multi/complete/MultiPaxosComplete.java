@@ -108,33 +108,21 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     @Override
     public Step<Node, Message> step(Node s, Event event) {
         NodeId n = event.node();
-        if (event instanceof Event.Timeout) {
-            return timeout(n, s);
-        } else if (event instanceof Event.Suspect) {
-            return suspect(n, s);
-        } else if (event instanceof Event.CheckQuorum check) {
-            return checkQuorum(n, s, check.round());
-        } else if (event instanceof Event.ClientRequest request) {
-            return clientRequest(n, s, request.command());
-        } else if (event instanceof Event.ReadIndex) {
-            return readIndex(n, s);
-        } else if (event instanceof Event.SendAccept send) {
-            return sendAccept(n, s, send.peer(), send.slot());
-        } else if (event instanceof Event.SendChosen send) {
-            return sendChosen(n, s, send.peer(), send.slot());
-        } else if (event instanceof Event.SendCommit send) {
-            return sendCommit(n, s, send.peer());
-        } else if (event instanceof Event.Compact compact) {
-            return compact(s, compact.index());
-        } else if (event instanceof Event.Restart) {
-            return restart(s);
-        } else if (event instanceof Event.LoseTail loss) {
-            return loseTail(s, loss.index());
-        } else if (event instanceof Event.Replace replace) {
-            return replace(replace.ballot());
-        } else {
-            return receive(n, s, ((Event.Receive) event).message());
-        }
+        return switch (event) {
+            case Event.Timeout _ -> timeout(n, s);
+            case Event.Suspect _ -> suspect(n, s);
+            case Event.CheckQuorum check -> checkQuorum(n, s, check.round());
+            case Event.ClientRequest request -> clientRequest(n, s, request.command());
+            case Event.ReadIndex _ -> readIndex(n, s);
+            case Event.SendAccept send -> sendAccept(n, s, send.peer(), send.slot());
+            case Event.SendChosen send -> sendChosen(n, s, send.peer(), send.slot());
+            case Event.SendCommit send -> sendCommit(n, s, send.peer());
+            case Event.Compact compact -> compact(s, compact.index());
+            case Event.Restart _ -> restart(s);
+            case Event.LoseTail loss -> loseTail(s, loss.index());
+            case Event.Replace replace -> replace(replace.ballot());
+            case Event.Receive receive -> receive(n, s, receive.message());
+        };
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -737,28 +725,18 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
-        if (m instanceof Prepare prepare) {
-            return handlePrepare(n, s, prepare);
-        } else if (m instanceof Promise promise) {
-            return handlePromise(n, s, promise);
-        } else if (m instanceof Accept accept) {
-            return handleAccept(n, s, accept);
-        } else if (m instanceof Accepted accepted) {
-            return handleAccepted(n, s, accepted);
-        } else if (m instanceof Commit commit) {
-            return handleCommit(n, s, commit);
-        } else if (m instanceof CommitReply reply) {
-            return handleCommitReply(n, s, reply);
-        } else if (m instanceof CatchUp lagging) {
-            return handleCatchUp(n, s, lagging);
-        } else if (m instanceof InstallSnapshot install) {
-            return handleInstallSnapshot(n, s, install);
-        } else if (m instanceof Refusal refusal) {
-            return handleRefusal(s, refusal);
-        } else if (m instanceof PreVote question) {
-            return handlePreVote(n, s, question);
-        } else {
-            return handlePreVoteReply(n, s, (PreVoteReply) m);
-        }
+        return switch (m) {
+            case Prepare prepare -> handlePrepare(n, s, prepare);
+            case Promise promise -> handlePromise(n, s, promise);
+            case Accept accept -> handleAccept(n, s, accept);
+            case Accepted accepted -> handleAccepted(n, s, accepted);
+            case Commit commit -> handleCommit(n, s, commit);
+            case CommitReply reply -> handleCommitReply(n, s, reply);
+            case CatchUp lagging -> handleCatchUp(n, s, lagging);
+            case InstallSnapshot install -> handleInstallSnapshot(n, s, install);
+            case Refusal refusal -> handleRefusal(s, refusal);
+            case PreVote question -> handlePreVote(n, s, question);
+            case PreVoteReply reply -> handlePreVoteReply(n, s, reply);
+        };
     }
 }

@@ -212,17 +212,14 @@ final class Filters {
 
     /** Whether a value is written out in full: not hidden, and with nothing that TLC has yet to compute. */
     private static boolean isPlain(Object value) {
-        if (value instanceof SetEnumValue) {
-            return Arrays.stream(TlcValues.elements(value)).allMatch(Filters::isPlain);
-        } else if (value instanceof RecordValue record) {
-            return Arrays.stream(record.values).allMatch(Filters::isPlain);
-        } else if (value instanceof TupleValue || value instanceof FcnRcdValue) {
-            return Stream.concat(Arrays.stream(TlcValues.keys(value)), Arrays.stream(TlcValues.values(value)))
-                    .allMatch(Filters::isPlain);
-        }
-        return value instanceof IntValue
-                || value instanceof StringValue
-                || value instanceof ModelValue
-                || value instanceof BoolValue;
+        return switch (value) {
+            case SetEnumValue _ -> Arrays.stream(TlcValues.elements(value)).allMatch(Filters::isPlain);
+            case RecordValue record -> Arrays.stream(record.values).allMatch(Filters::isPlain);
+            case TupleValue _, FcnRcdValue _ ->
+                Stream.concat(Arrays.stream(TlcValues.keys(value)), Arrays.stream(TlcValues.values(value)))
+                        .allMatch(Filters::isPlain);
+            case IntValue _, StringValue _, ModelValue _, BoolValue _ -> true;
+            case null, default -> false;
+        };
     }
 }

@@ -48,17 +48,13 @@ record Look(Time time, Cell cell, Kind kind, int argument, Filter filter) {
     }
 
     private int find(Worker worker, int value) {
-        if (kind == Kind.WHOLE) {
-            return value < 0 ? cell.sets.lasting(value) : value;
-        } else if (kind == Kind.FIELD) {
-            return cell.table.fieldNumber(value, argument);
-        } else if (kind == Kind.MEMBER) {
-            return cell.sets.find(value, argument);
-        } else if (kind == Kind.SIZE) {
-            return cell.sets.members(value).length;
-        } else if (kind == Kind.BAG) {
-            return ((FunctionTable) cell.sets).isBag(value) ? 1 : 0;
-        }
-        return filter.of(worker, value);
+        return switch (kind) {
+            case WHOLE -> value < 0 ? cell.sets.lasting(value) : value;
+            case FIELD -> cell.table.fieldNumber(value, argument);
+            case MEMBER -> cell.sets.find(value, argument);
+            case SIZE -> cell.sets.members(value).length;
+            case BAG -> ((FunctionTable) cell.sets).isBag(value) ? 1 : 0;
+            default -> filter.of(worker, value);
+        };
     }
 }

@@ -87,20 +87,21 @@ final class RandomRequests {
 
     /** The README explains these differences. */
     private static boolean isKnownToDiffer(Message request, boolean isInside) {
-        if (request instanceof RangeRequest range) {
-            return range.getSortOrder() == SortOrder.UNRECOGNIZED
-                    || range.getSortTarget() == SortTarget.UNRECOGNIZED
-                    || (isInside && range.getRevision() < -Deployment.FAR);
-        } else if (request instanceof Compare compare) {
-            return compare.getResult() == CompareResult.UNRECOGNIZED
-                    || compare.getTargetValue() < 0
-                    || compare.getTargetValue() > LEASE_TARGET;
-        } else if (request instanceof DeleteRangeRequest delete) {
-            return isInside && delete.getRangeEnd().equals(WatchStream.ALL);
-        }
-        return request.getAllFields().values().stream()
-                .flatMap(value -> value instanceof List<?> several ? several.stream() : Stream.of(value))
-                .anyMatch(value -> value instanceof Message part && isKnownToDiffer(part, true));
+        return switch (request) {
+            case RangeRequest range ->
+                range.getSortOrder() == SortOrder.UNRECOGNIZED
+                        || range.getSortTarget() == SortTarget.UNRECOGNIZED
+                        || (isInside && range.getRevision() < -Deployment.FAR);
+            case Compare compare ->
+                compare.getResult() == CompareResult.UNRECOGNIZED
+                        || compare.getTargetValue() < 0
+                        || compare.getTargetValue() > LEASE_TARGET;
+            case DeleteRangeRequest delete -> isInside && delete.getRangeEnd().equals(WatchStream.ALL);
+            default ->
+                request.getAllFields().values().stream()
+                        .flatMap(value -> value instanceof List<?> several ? several.stream() : Stream.of(value))
+                        .anyMatch(value -> value instanceof Message part && isKnownToDiffer(part, true));
+        };
     }
 
     private static Arbitrary<Message> upcast(Arbitrary<? extends Message> messages) {

@@ -77,16 +77,13 @@ final class Replay implements NumberedOrder.Model<Request, Answer> {
     /** The answer to a request that changes nothing. */
     private Answer answer(PlacedRequest<Request, Answer> placed) {
         Request request = placed.request();
-        if (request instanceof GetData get) {
-            return Reads.getData(state, get.path(), List.of());
-        } else if (request instanceof Exists exists) {
-            return Reads.exists(state, exists.path(), List.of());
-        } else if (request instanceof GetChildren get) {
-            return Reads.getChildren(state, get.path(), List.of());
-        } else if (request instanceof Sync || request instanceof WatchTree) {
-            return new Answer.Checked();
-        }
-        return apply(placed).outcome().answer();
+        return switch (request) {
+            case GetData get -> Reads.getData(state, get.path(), List.of());
+            case Exists exists -> Reads.exists(state, exists.path(), List.of());
+            case GetChildren get -> Reads.getChildren(state, get.path(), List.of());
+            case Sync _, WatchTree _ -> new Answer.Checked();
+            default -> apply(placed).outcome().answer();
+        };
     }
 
     private void compare(PlacedRequest<Request, Answer> request, Answer computed) {

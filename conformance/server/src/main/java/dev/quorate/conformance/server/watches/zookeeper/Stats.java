@@ -36,21 +36,17 @@ final class Stats {
     }
 
     static Answer map(Answer answer, UnaryOperator<Stat> change) {
-        if (answer instanceof Created created) {
-            return new Created(created.path(), change.apply(created.stat()));
-        } else if (answer instanceof Changed changed) {
-            return new Changed(change.apply(changed.stat()));
-        } else if (answer instanceof Data data) {
-            return new Data(data.data(), change.apply(data.stat()));
-        } else if (answer instanceof Exists exists) {
-            return new Exists(change.apply(exists.stat()));
-        } else if (answer instanceof Children children) {
-            return new Children(children.names(), change.apply(children.stat()));
-        } else if (answer instanceof Answers several) {
-            return new Answers(several.answers().stream()
-                    .map(one -> one instanceof Created ? map(one, stat -> NONE) : map(one, change))
-                    .toList());
-        }
-        return answer;
+        return switch (answer) {
+            case Created created -> new Created(created.path(), change.apply(created.stat()));
+            case Changed changed -> new Changed(change.apply(changed.stat()));
+            case Data data -> new Data(data.data(), change.apply(data.stat()));
+            case Exists exists -> new Exists(change.apply(exists.stat()));
+            case Children children -> new Children(children.names(), change.apply(children.stat()));
+            case Answers several ->
+                new Answers(several.answers().stream()
+                        .map(one -> one instanceof Created ? map(one, stat -> NONE) : map(one, change))
+                        .toList());
+            default -> answer;
+        };
     }
 }

@@ -94,43 +94,31 @@ final class Deployment implements AutoCloseable {
     }
 
     private String describe(Object answer) {
-        if (answer instanceof Stat stat) {
-            return "created by " + transaction(stat.getCzxid())
-                    + ", changed by " + transaction(stat.getMzxid())
-                    + ", children changed by " + transaction(stat.getPzxid())
-                    + ", versions " + stat.getVersion() + " " + stat.getCversion() + " " + stat.getAversion()
-                    + ", owner " + sessions.getOrDefault(stat.getEphemeralOwner(), "" + stat.getEphemeralOwner())
-                    + ", " + stat.getDataLength() + " bytes, " + stat.getNumChildren() + " children";
-        } else if (answer instanceof byte[] data) {
-            return '"' + new String(data, StandardCharsets.ISO_8859_1) + '"';
-        } else if (answer instanceof Collection<?> several) {
-            return several.stream().map(this::describe).collect(Collectors.joining("; ", "[", "]"));
-        } else if (answer instanceof MultiResponse multi) {
-            return describe(multi.getResultList());
-        } else if (answer instanceof Create2Response created) {
-            return describe(List.of(created.getPath(), created.getStat()));
-        } else if (answer instanceof SetDataResponse set) {
-            return describe(set.getStat());
-        } else if (answer instanceof GetDataResponse get) {
-            return describe(Arrays.asList(get.getData(), get.getStat()));
-        } else if (answer instanceof GetACLResponse get) {
-            return describe(List.of(get.getAcl(), get.getStat()));
-        } else if (answer instanceof GetChildrenResponse get) {
-            return describe(new TreeSet<>(get.getChildren()));
-        } else if (answer instanceof OpResult.CreateResult created) {
-            return "created " + created.getPath() + " " + describe(created.getStat());
-        } else if (answer instanceof OpResult.SetDataResult set) {
-            return "set " + describe(set.getStat());
-        } else if (answer instanceof OpResult.GetDataResult get) {
-            return describe(get.getData()) + " " + describe(get.getStat());
-        } else if (answer instanceof OpResult.GetChildrenResult get) {
-            return describe(new TreeSet<>(get.getChildren()));
-        } else if (answer instanceof OpResult.ErrorResult error) {
-            return "error " + error.getErr();
-        } else if (answer instanceof OpResult other) {
-            return "done " + other.getType();
-        }
-        return String.valueOf(answer).strip();
+        return switch (answer) {
+            case Stat stat ->
+                "created by " + transaction(stat.getCzxid())
+                        + ", changed by " + transaction(stat.getMzxid())
+                        + ", children changed by " + transaction(stat.getPzxid())
+                        + ", versions " + stat.getVersion() + " " + stat.getCversion() + " " + stat.getAversion()
+                        + ", owner " + sessions.getOrDefault(stat.getEphemeralOwner(), "" + stat.getEphemeralOwner())
+                        + ", " + stat.getDataLength() + " bytes, " + stat.getNumChildren() + " children";
+            case byte[] data -> '"' + new String(data, StandardCharsets.ISO_8859_1) + '"';
+            case Collection<?> several ->
+                several.stream().map(this::describe).collect(Collectors.joining("; ", "[", "]"));
+            case MultiResponse multi -> describe(multi.getResultList());
+            case Create2Response created -> describe(List.of(created.getPath(), created.getStat()));
+            case SetDataResponse set -> describe(set.getStat());
+            case GetDataResponse get -> describe(Arrays.asList(get.getData(), get.getStat()));
+            case GetACLResponse get -> describe(List.of(get.getAcl(), get.getStat()));
+            case GetChildrenResponse get -> describe(new TreeSet<>(get.getChildren()));
+            case OpResult.CreateResult created -> "created " + created.getPath() + " " + describe(created.getStat());
+            case OpResult.SetDataResult set -> "set " + describe(set.getStat());
+            case OpResult.GetDataResult get -> describe(get.getData()) + " " + describe(get.getStat());
+            case OpResult.GetChildrenResult get -> describe(new TreeSet<>(get.getChildren()));
+            case OpResult.ErrorResult error -> "error " + error.getErr();
+            case OpResult other -> "done " + other.getType();
+            case null, default -> String.valueOf(answer).strip();
+        };
     }
 
     @Override

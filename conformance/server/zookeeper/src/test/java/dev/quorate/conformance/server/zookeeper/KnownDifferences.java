@@ -69,31 +69,32 @@ public final class KnownDifferences implements ExecutionCondition {
 
     private static boolean isComparable(Record part, boolean isInMulti) {
         // The server deletes containers, and znodes whose time has run out, at a time of its choice.
-        if (part instanceof CreateRequest create) {
-            return hasKnownIds(create.getAcl())
-                    && (isInMulti
-                            ? create.getFlags() >= 0 && create.getFlags() < CONTAINER
-                            : create.getFlags() != CONTAINER);
-        } else if (part instanceof CreateTTLRequest create) {
-            boolean hasTime = create.getFlags() == CONTAINER + 1 || create.getFlags() == CONTAINER + 2;
-            return hasTime
-                    ? hasKnownIds(create.getAcl()) && (create.getTtl() <= 0 || create.getTtl() >= Integer.MAX_VALUE)
-                    : !isInMulti && create.getTtl() >= 0;
-        } else if (part instanceof SetACLRequest set) {
-            return hasKnownIds(set.getAcl());
-        } else if (part instanceof SetWatches set) {
-            return Stream.of(set.getDataWatches(), set.getExistWatches(), set.getChildWatches())
-                    .allMatch(KnownDifferences::isComplete);
-        } else if (part instanceof SetWatches2 set) {
-            return Stream.of(
-                            set.getDataWatches(),
-                            set.getExistWatches(),
-                            set.getChildWatches(),
-                            set.getPersistentWatches(),
-                            set.getPersistentRecursiveWatches())
-                    .allMatch(KnownDifferences::isComplete);
-        }
-        return !(part instanceof GetAllChildrenNumberRequest count && "".equals(count.getPath()));
+        return switch (part) {
+            case CreateRequest create ->
+                hasKnownIds(create.getAcl())
+                        && (isInMulti
+                                ? create.getFlags() >= 0 && create.getFlags() < CONTAINER
+                                : create.getFlags() != CONTAINER);
+            case CreateTTLRequest create -> {
+                boolean hasTime = create.getFlags() == CONTAINER + 1 || create.getFlags() == CONTAINER + 2;
+                yield hasTime
+                        ? hasKnownIds(create.getAcl()) && (create.getTtl() <= 0 || create.getTtl() >= Integer.MAX_VALUE)
+                        : !isInMulti && create.getTtl() >= 0;
+            }
+            case SetACLRequest set -> hasKnownIds(set.getAcl());
+            case SetWatches set ->
+                Stream.of(set.getDataWatches(), set.getExistWatches(), set.getChildWatches())
+                        .allMatch(KnownDifferences::isComplete);
+            case SetWatches2 set ->
+                Stream.of(
+                                set.getDataWatches(),
+                                set.getExistWatches(),
+                                set.getChildWatches(),
+                                set.getPersistentWatches(),
+                                set.getPersistentRecursiveWatches())
+                        .allMatch(KnownDifferences::isComplete);
+            case null, default -> !(part instanceof GetAllChildrenNumberRequest count && "".equals(count.getPath()));
+        };
     }
 
     private static boolean hasKnownIds(List<ACL> acl) {

@@ -76,38 +76,40 @@ final class ObservingClient implements AutoCloseable {
     /** Sends a request and waits. The result is empty if the connection was lost. */
     Optional<Answer> send(Request request) {
         Reply reply = new Reply(request);
-        if (request instanceof Request.GetData get) {
-            zookeeper.getData(
-                    get.path(),
-                    get.watch(),
-                    (code, path, context, data, stat) -> reply.arrived(
-                            code,
-                            () -> new Answer.Data(Optional.ofNullable(data).map(ObservingClient::text), numbers(stat))),
-                    null);
-        } else if (request instanceof Request.Exists exists) {
-            zookeeper.exists(
-                    exists.path(),
-                    exists.watch(),
-                    (code, path, context, stat) -> reply.arrived(code, () -> new Answer.Exists(numbers(stat))),
-                    null);
-        } else if (request instanceof Request.GetChildren get) {
-            zookeeper.getChildren(
-                    get.path(),
-                    get.watch(),
-                    (code, path, context, names, stat) -> reply.arrived(
-                            code,
-                            () -> new Answer.Children(names.stream().sorted().toList(), numbers(stat))),
-                    null);
-        } else if (request instanceof Request.WatchTree watch) {
-            zookeeper.addWatch(
-                    watch.path(),
-                    AddWatchMode.PERSISTENT_RECURSIVE,
-                    (code, path, context) -> reply.arrived(code, Answer.Checked::new),
-                    null);
-        } else if (request instanceof Request.Sync) {
-            zookeeper.sync("/", (code, path, context) -> reply.arrived(code, Answer.Checked::new), null);
-        } else {
-            write(((Request.Write) request).operation(), reply);
+        switch (request) {
+            case Request.GetData get ->
+                zookeeper.getData(
+                        get.path(),
+                        get.watch(),
+                        (code, path, context, data, stat) -> reply.arrived(
+                                code,
+                                () -> new Answer.Data(
+                                        Optional.ofNullable(data).map(ObservingClient::text), numbers(stat))),
+                        null);
+            case Request.Exists exists ->
+                zookeeper.exists(
+                        exists.path(),
+                        exists.watch(),
+                        (code, path, context, stat) -> reply.arrived(code, () -> new Answer.Exists(numbers(stat))),
+                        null);
+            case Request.GetChildren get ->
+                zookeeper.getChildren(
+                        get.path(),
+                        get.watch(),
+                        (code, path, context, names, stat) -> reply.arrived(
+                                code,
+                                () -> new Answer.Children(
+                                        names.stream().sorted().toList(), numbers(stat))),
+                        null);
+            case Request.WatchTree watch ->
+                zookeeper.addWatch(
+                        watch.path(),
+                        AddWatchMode.PERSISTENT_RECURSIVE,
+                        (code, path, context) -> reply.arrived(code, Answer.Checked::new),
+                        null);
+            case Request.Sync _ ->
+                zookeeper.sync("/", (code, path, context) -> reply.arrived(code, Answer.Checked::new), null);
+            case Request.Write write -> write(write.operation(), reply);
         }
         return reply.answer.join();
     }
@@ -153,14 +155,14 @@ final class ObservingClient implements AutoCloseable {
     }
 
     private static Answer answer(OpResult result) {
-        if (result instanceof OpResult.CreateResult created) {
-            return new Answer.Created(created.getPath(), numbers(new org.apache.zookeeper.data.Stat()));
-        } else if (result instanceof OpResult.SetDataResult set) {
-            return new Answer.Changed(numbers(set.getStat()));
-        } else if (result instanceof OpResult.ErrorResult error) {
-            return new Answer.Failed(ErrorCode.of(error.getErr()).orElseThrow());
-        }
-        return new Answer.Deleted();
+        return switch (result) {
+            case OpResult.CreateResult created ->
+                new Answer.Created(created.getPath(), numbers(new org.apache.zookeeper.data.Stat()));
+            case OpResult.SetDataResult set -> new Answer.Changed(numbers(set.getStat()));
+            case OpResult.ErrorResult error ->
+                new Answer.Failed(ErrorCode.of(error.getErr()).orElseThrow());
+            default -> new Answer.Deleted();
+        };
     }
 
     private static CreateMode mode(Create create) {
