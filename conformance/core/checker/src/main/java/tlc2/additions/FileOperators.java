@@ -179,7 +179,7 @@ public final class FileOperators {
             String line = lines.next();
             if (!line.isBlank()) {
                 values.add(parse(line, path + ":" + number));
-                LogLines.add(values.get(values.size() - 1), new SourceLine(path, number, 1, keepsText ? line : ""));
+                LogLines.add(values.getLast(), new SourceLine(path, number, 1, keepsText ? line : ""));
             }
         }
         ToolIO.out.println(String.format(Locale.ROOT, "read %,d lines of %s", values.size(), path));

@@ -112,7 +112,7 @@ public final class GraphOperators {
             nodes.forEach(node -> paths.add(List.of(node)));
             for (int i = 0; i < paths.size(); i++) {
                 List<Value> path = paths.get(i);
-                for (Value next : successors(path.get(path.size() - 1), path)) {
+                for (Value next : successors(path.getLast(), path)) {
                     paths.add(inserted(path, path.size(), next));
                 }
             }

@@ -126,7 +126,7 @@ public final class Instances {
         Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<SemanticNode> todo = new ArrayList<>(roots.toList());
         while (!todo.isEmpty()) {
-            SemanticNode node = todo.remove(todo.size() - 1);
+            SemanticNode node = todo.removeLast();
             if (node instanceof SubstInNode instance && !entersInstances) {
                 Stream.of(instance.getSubsts()).map(Subst::getExpr).forEach(todo::add);
             } else if (node != null && seen.add(node)) {

@@ -149,7 +149,7 @@ final class Episodes {
 
     private long lastTerm(int node) {
         List<Entry> log = log(node);
-        return log.isEmpty() ? 0 : log.get(log.size() - 1).term();
+        return log.isEmpty() ? 0 : log.getLast().term();
     }
 
     /** Some nodes elect a leader if they can, and apply a new command without the others. */

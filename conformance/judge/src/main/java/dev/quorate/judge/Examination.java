@@ -199,7 +199,7 @@ final class Examination {
             }
         }
         if (rule.kind() == Rule.Kind.DISK && run.traits().has(Feature.RESTARTS) && !lines.isEmpty()) {
-            run.execute(Verb.RESTART, Math.max(1, lines.get(lines.size() - 1).node()), 0);
+            run.execute(Verb.RESTART, Math.max(1, lines.getLast().node()), 0);
         }
         for (int count = driver.below(5); count > 0; count--) {
             interfere(driver, episodes);

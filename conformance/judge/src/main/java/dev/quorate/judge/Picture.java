@@ -130,9 +130,9 @@ final class Picture {
         int skipped = withoutFaults - 1 - MAX_STEPS_WITHOUT_FAULTS;
         if (skipped > 0) {
             // Messages that arrive in the skipped steps must not look lost.
-            Value network = steps.get(steps.size() - 1).state().get("network");
+            Value network = steps.getLast().state().get("network");
             add(run.events().size(), labelled("Skip", "After %s more steps".formatted(skipped)));
-            steps.get(steps.size() - 1).state().put("network", network);
+            steps.getLast().state().put("network", network);
         }
     }
 

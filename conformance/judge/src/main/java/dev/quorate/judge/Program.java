@@ -125,7 +125,7 @@ public final class Program implements Adapter.Factory, AutoCloseable {
         } catch (JacksonException e) {
             String field = e instanceof JsonMappingException mapping
                             && !mapping.getPath().isEmpty()
-                    ? mapping.getPath().get(mapping.getPath().size() - 1).getFieldName()
+                    ? mapping.getPath().getLast().getFieldName()
                     : null;
             if (e instanceof InvalidFormatException word && word.getTargetType().isEnum()) {
                 String known =

@@ -366,7 +366,7 @@ final class Recovery {
             return 0;
         }
         List<Entry> log = referee.monitor().storedAt(referee.leader()).log();
-        int index = !log.isEmpty() && log.get(log.size() - 1).term() == term ? log.size() : 0;
+        int index = !log.isEmpty() && log.getLast().term() == term ? log.size() : 0;
         while (index > 0 && log.get(index - 1).command().isEmpty()) {
             index--;
         }

@@ -298,7 +298,7 @@ final class Referee {
 
     private void checkRules(int node, Fact fact, int[] clock) {
         tell(monitor, node, fact, isStarting);
-        if (!monitor.config().equals(committedConfigs.get(committedConfigs.size() - 1))) {
+        if (!monitor.config().equals(committedConfigs.getLast())) {
             committedConfigs.add(monitor.config());
         }
         if (fact instanceof Fact.Applied command) {

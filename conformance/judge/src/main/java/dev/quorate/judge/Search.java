@@ -99,7 +99,7 @@ final class Search {
                     || events < shortest.get(KEPT - 1).lines().size()) {
                 checkDeterministic(run);
                 shortest.add(scenario.get());
-                shortest.sort(Comparator.comparing(each -> each.lines().size()));
+                shortest.sort(Comparator.comparingInt(each -> each.lines().size()));
                 shortest.subList(Math.min(KEPT, shortest.size()), shortest.size())
                         .clear();
             }

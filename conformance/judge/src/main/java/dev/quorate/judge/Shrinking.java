@@ -25,7 +25,7 @@ final class Shrinking {
     }
 
     private static final Comparator<Failing> BY_LENGTH =
-            Comparator.comparing(failing -> failing.lines().size());
+            Comparator.comparingInt(failing -> failing.lines().size());
 
     private final Subject subject;
     private final Function<JudgedRun, Optional<Scenario>> failure;
@@ -97,7 +97,7 @@ final class Shrinking {
                 .toList();
         Set<Integer> causes = new HashSet<>();
         for (int i = 0; i < steps.size(); i++) {
-            if (i < steps.get(steps.size() - 1).seen().clock()[steps.get(i).at().node()]) {
+            if (i < steps.getLast().seen().clock()[steps.get(i).at().node()]) {
                 causes.add(steps.get(i).event());
             }
         }

@@ -135,7 +135,7 @@ class JudgeTest {
         public void receive(int from, Object message) {
             Numbered numbered = (Numbered) message;
             List<Integer> before = received.computeIfAbsent(from, link -> new ArrayList<>(List.of(0)));
-            int last = before.get(before.size() - 1);
+            int last = before.getLast();
             assertTrue(
                     switch (delivery) {
                         case DATAGRAMS -> true;

@@ -56,7 +56,7 @@ record Obligation(
     }
 
     List<Term> allFacts() {
-        return facts.get(facts.size() - 1);
+        return facts.getLast();
     }
 
     /**

@@ -157,7 +157,7 @@ record LevelJob(
                     blocks.add(new Block(blocks.size(), new ArrayList<>()));
                 }
                 int to = (int) Math.min(piece.candidates(), (long) blocks.size() * blockSize - first);
-                blocks.get(blocks.size() - 1).slices().add(new Slice(piece, first, from, to));
+                blocks.getLast().slices().add(new Slice(piece, first, from, to));
                 from = to;
             }
             first += piece.candidates();

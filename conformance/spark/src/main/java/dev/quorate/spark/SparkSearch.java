@@ -245,8 +245,7 @@ final class SparkSearch {
     }
 
     private TlcResult verified() {
-        boolean isLastEmpty =
-                level.number() > 0 && level.sizes().get(level.sizes().size() - 1) == 0;
+        boolean isLastEmpty = level.number() > 0 && level.sizes().getLast() == 0;
         long generated = level.generatedBefore(level.pieces().size());
         int depth = level.number() - (isLastEmpty ? 1 : 0);
         return TlcResult.of(task.model(), Optional.empty(), generated, level.distinct(), depth, time());

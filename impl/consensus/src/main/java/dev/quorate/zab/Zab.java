@@ -78,7 +78,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** The zxid of the last transaction. */
     private static Zxid lastZxid(List<Transaction> history) {
-        return history.isEmpty() ? Zxid.NONE : history.get(history.size() - 1).zxid();
+        return history.isEmpty() ? Zxid.NONE : history.getLast().zxid();
     }
 
     /** The transactions that a server has delivered. */

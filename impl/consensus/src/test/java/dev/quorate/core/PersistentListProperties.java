@@ -77,7 +77,7 @@ class PersistentListProperties {
         List<PersistentList<Integer>> lists = new ArrayList<>(List.of(PersistentList.empty()));
         List<Integer> model = new ArrayList<>();
         for (Change change : changes) {
-            lists.add(apply(lists.get(lists.size() - 1), model, change, 1000 * lists.size()));
+            lists.add(apply(lists.getLast(), model, change, 1000 * lists.size()));
             models.add(List.copyOf(model));
         }
         for (int i = 0; i < lists.size(); i++) {

@@ -64,9 +64,7 @@ public record Store(
      * changes yet, and is compacted at the revision from which it continues.
      */
     public long revision() {
-        return events.isEmpty()
-                ? Math.max(FIRST, compacted)
-                : events.get(events.size() - 1).revision();
+        return events.isEmpty() ? Math.max(FIRST, compacted) : events.getLast().revision();
     }
 
     /** The key, which may not exist. */

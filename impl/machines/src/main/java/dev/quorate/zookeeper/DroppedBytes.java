@@ -66,7 +66,7 @@ public final class DroppedBytes {
         if (line.isEmpty() || !replaced.add(path)) {
             return 0;
         }
-        Content old = line.get(line.size() - 1).content();
+        Content old = line.getLast().content();
         if (old.czxid() > held) {
             return 0;
         }

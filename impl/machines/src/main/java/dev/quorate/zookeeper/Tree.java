@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 public record Tree(Node root) {
     /** The znode with this path, if there is one. */
     public Optional<Node> get(String path) {
-        return line(names(path)).map(line -> line.get(line.size() - 1));
+        return line(names(path)).map(line -> line.getLast());
     }
 
     /** The znodes from the root to this one. None if it is missing. */
@@ -52,7 +52,7 @@ public record Tree(Node root) {
         List<Node> line = new ArrayList<>();
         line.add(root);
         for (String name : names) {
-            Optional<Node> child = line.get(line.size() - 1).child(name);
+            Optional<Node> child = line.getLast().child(name);
             if (child.isEmpty()) {
                 return Optional.empty();
             }

@@ -49,7 +49,7 @@ final class BackupRequests {
             answer.accept(gone);
             return;
         }
-        var unused = backup.next().whenComplete((piece, why) -> {
+        var _ = backup.next().whenComplete((piece, why) -> {
             if (why != null || piece.length == 0) {
                 backups.remove(number);
             }

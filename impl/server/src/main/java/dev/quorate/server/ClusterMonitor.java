@@ -56,7 +56,7 @@ final class ClusterMonitor implements AutoCloseable {
     ClusterMonitor(ServerParts server) throws IOException {
         this.server = server;
         others = AdminClient.open(List.of(), server.config.cluster(), server.config.tls(), Duration.ZERO);
-        ScheduledFuture<?> unused =
+        ScheduledFuture<?> _ =
                 timer.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 

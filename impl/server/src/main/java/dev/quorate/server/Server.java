@@ -93,7 +93,7 @@ public final class Server implements AutoCloseable {
         undo.push(() -> zookeeper.ifPresent(ClientPort::close));
         etcd = openEtcd();
         File data = config.data().toFile();
-        var unused = measuring.scheduleWithFixedDelay(() -> diskBytes = size(data), 0, 1, TimeUnit.SECONDS);
+        var _ = measuring.scheduleWithFixedDelay(() -> diskBytes = size(data), 0, 1, TimeUnit.SECONDS);
         // Must come last, because the replica starts here and uses the fields above.
         turns = new ReplicaLoop(replica, transport.thread(), this::failed);
     }

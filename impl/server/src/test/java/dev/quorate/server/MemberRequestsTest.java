@@ -138,7 +138,7 @@ class MemberRequestsTest {
         mailbox.onWake(() -> {
             mailbox.listen();
             mailbox.drain(asked, 1);
-            ((Input.Transfer) asked.get(asked.size() - 1)).reply().accept(new Reply.Refused("no voter"));
+            ((Input.Transfer) asked.getLast()).reply().accept(new Reply.Refused("no voter"));
         });
 
         new Handover(requests.replica(), requests).toOneOf(List.of(TWO, THREE));

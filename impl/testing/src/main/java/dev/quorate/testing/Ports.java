@@ -41,7 +41,7 @@ public final class Ports {
             if (used + count > BLOCK) {
                 claimBlock();
             }
-            int first = CLAIMS.get(CLAIMS.size() - 1).getLocalPort() + used;
+            int first = CLAIMS.getLast().getLocalPort() + used;
             used += count;
             List<Integer> ports = IntStream.range(first, first + count).boxed().toList();
             if (ports.stream().allMatch(Ports::isFree)) {

@@ -90,7 +90,7 @@ public final class SharedValues {
         List<Object> todo = new ArrayList<>(Collections.singleton(whole));
         while (!todo.isEmpty()) {
             parts++;
-            Object next = todo.remove(todo.size() - 1);
+            Object next = todo.removeLast();
             if (next instanceof Object[] array) {
                 Collections.addAll(todo, array);
             } else if (next != null && !fieldsOf(next).isEmpty() && isNew(next, seen)) {

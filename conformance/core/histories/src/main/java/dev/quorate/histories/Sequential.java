@@ -120,7 +120,7 @@ final class Sequential<S> {
         }
         return Checker.search(history, model, objects, limits).stream()
                 .filter(object -> object.verdict() != Verdict.YES)
-                .min(Comparator.comparing(ObjectReport::verdict).thenComparing(Sequential::stuck))
+                .min(Comparator.comparing(ObjectReport::verdict).thenComparingInt(Sequential::stuck))
                 .map(object -> report(object.verdict(), Optional.of(explain(object))))
                 .orElseGet(() -> report(Verdict.YES, Optional.empty()));
     }

@@ -126,7 +126,7 @@ class ExplanationTest {
         LinearizationSearch.Dead<Datum> dead = new LinearizationSearch.Dead<>(2, 0, NIL, List.of(0, 1));
         List<String> story =
                 Explanation.of(timeline, dead, List.of(), Optional.empty()).story();
-        assertEquals("the search placed 0 of 2 operations; then the object holds nil", story.get(story.size() - 1));
+        assertEquals("the search placed 0 of 2 operations; then the object holds nil", story.getLast());
     }
 
     @Test

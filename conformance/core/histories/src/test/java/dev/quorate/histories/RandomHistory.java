@@ -148,7 +148,7 @@ record RandomHistory(
         /** Applies a call to the object. */
         private void effect(Client client) {
             List<Object> past = pasts.computeIfAbsent(client.key, key -> new ArrayList<>(List.of(Datum.nil())));
-            Object now = past.get(past.size() - 1);
+            Object now = past.getLast();
             client.done = true;
             client.result = Datum.nil();
             client.version = version;

@@ -100,7 +100,7 @@ public final class LivingCluster<S, E, M> {
         /** In each protocol, the last node wins the first election, so that a fault means the same in all. */
         private long duration(long min, long max) {
             if (now() == 0) {
-                return protocol.lastWinsTie() || id.equals(NODES.get(NODES.size() - 1)) ? min : max;
+                return protocol.lastWinsTie() || id.equals(NODES.getLast()) ? min : max;
             }
             return (min / MILLISECOND + random.nextInt((int) ((max - min) / MILLISECOND) + 1)) * MILLISECOND;
         }

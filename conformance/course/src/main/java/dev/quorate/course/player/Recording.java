@@ -52,7 +52,7 @@ final class Recording<S, E, M, G> {
         clusters.add(rewritten(Cluster.initial(world), trace.states().get(0)));
         for (Trace.State state : trace.states().subList(1, trace.states().size())) {
             try {
-                clusters.add(next(clusters.get(clusters.size() - 1), state));
+                clusters.add(next(clusters.getLast(), state));
             } catch (RuntimeException e) {
                 // A trace of a planted bug may lead to a state that the Java classes refuse.
                 break;

@@ -192,7 +192,7 @@ public final class Scenario<S, E, M, G> {
     }
 
     private static <T> T last(List<T> list) {
-        return list.get(list.size() - 1);
+        return list.getLast();
     }
 
     /** The timers after the first states. They have expired only where the cluster ran by itself. */

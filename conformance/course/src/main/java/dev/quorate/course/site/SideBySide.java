@@ -77,7 +77,7 @@ final class SideBySide {
         for (Path file : files) {
             texts.add(Files.readString(file));
         }
-        List<Row> rows = rows(texts.subList(0, texts.size() - 1), texts.get(texts.size() - 1));
+        List<Row> rows = rows(texts.subList(0, texts.size() - 1), texts.getLast());
         String title = protocol + ": spec and code";
         StringBuilder html = new StringBuilder("<h1>" + escaped(title) + "</h1>\n");
         html.append(rows.stream()

@@ -229,7 +229,7 @@ class ScenarioTest {
         List<Trace.State> states = scenario.trace(0).states();
         assertEquals("(n1 :> 0 @@ n2 :> 0 @@ n3 :> 0)", timers(states.get(0)));
         assertEquals("(n1 :> 80 @@ n2 :> 67 @@ n3 :> 0)", timers(states.get(1)));
-        assertEquals("(n1 :> 1)", timers(states.get(states.size() - 1)));
+        assertEquals("(n1 :> 1)", timers(states.getLast()));
     }
 
     private static String timers(Trace.State state) {

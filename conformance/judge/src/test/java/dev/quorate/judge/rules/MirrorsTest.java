@@ -98,7 +98,7 @@ class MirrorsTest {
             if (host.id() == 1) {
                 runs.add(new Witness(mirror));
             }
-            return runs.get(runs.size() - 1).start(mirror.core().factory(), host);
+            return runs.getLast().start(mirror.core().factory(), host);
         };
         Judgement judgement =
                 new Judge(witnessed).sizes(3).steps(steps).savingIn(folder).search();

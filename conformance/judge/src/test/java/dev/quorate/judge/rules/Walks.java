@@ -97,7 +97,7 @@ final class Walks<R> {
         List<String> actions = new ArrayList<>(new TreeSet<>(mirror.actions()));
         Collections.shuffle(actions, random);
         Collections.shuffle(moves, random);
-        moves.sort(Comparator.comparing(move -> actions.indexOf(move.action())));
+        moves.sort(Comparator.comparingInt(move -> actions.indexOf(move.action())));
         return moves.stream().filter(comparison::advances).findFirst();
     }
 

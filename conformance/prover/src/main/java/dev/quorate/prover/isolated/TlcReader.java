@@ -474,7 +474,7 @@ final class TlcReader implements Spec.Reader, Spec {
                         && (before.endLine() != places.get(0).beginLine()
                                 || before.endColumn() + 1 != places.get(0).beginColumn());
                 text.append(isApart ? " " : "").append(text(part));
-                before = places.get(places.size() - 1);
+                before = places.getLast();
             }
         }
         return text.toString();

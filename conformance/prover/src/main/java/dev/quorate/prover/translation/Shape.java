@@ -160,7 +160,7 @@ public sealed interface Shape {
     }
 
     private static <T> T last(List<T> list) {
-        return list.get(list.size() - 1);
+        return list.getLast();
     }
 
     /** The only value of its type, such as the {@code type} of one kind of message. */

@@ -111,8 +111,7 @@ final class Coverage {
         for (List<Divergence.Done> done :
                 run.doubts().stream().limit(MOST_DOUBTS).toList()) {
             List<Event> events = done.stream().map(Divergence.Done::event).toList();
-            List<Doubt> kept =
-                    doubts.computeIfAbsent(events.get(events.size() - 1).method(), method -> new ArrayList<>());
+            List<Doubt> kept = doubts.computeIfAbsent(events.getLast().method(), method -> new ArrayList<>());
             kept.add(new Doubt(run.initial(), events));
             kept.sort(Comparator.comparingInt(doubt -> doubt.events.size()));
             kept.subList(Math.min(kept.size(), MOST_DOUBTS), kept.size()).clear();

@@ -112,7 +112,7 @@ final class Divergence extends RuntimeException {
     static Failure story(String what, List<String> events, String beginning) {
         Failure failure = Failure.of(what);
         if (!events.isEmpty()) {
-            failure.event(events.get(events.size() - 1)).after(events.subList(0, events.size() - 1));
+            failure.event(events.getLast()).after(events.subList(0, events.size() - 1));
         }
         return failure.state(beginning);
     }
@@ -162,7 +162,7 @@ final class Divergence extends RuntimeException {
     Divergence after(List<Event> path) {
         List<Done> shorter = new ArrayList<>();
         path.forEach(event -> shorter.add(new Done(event, true, false)));
-        shorter.add(events.get(events.size() - 1));
+        shorter.add(events.getLast());
         return new Divergence(kind, getMessage(), List.copyOf(shorter), getCause(), this);
     }
 

@@ -198,7 +198,7 @@ final class EveryStep {
             List<Event> path = place.events();
             List<Event> suspects = new ArrayList<>(left.getOrDefault(place, new ArrayDeque<>()));
             if (place.position.equals(found.position()) && !found.events().isEmpty()) {
-                suspects.add(found.events().get(found.events().size() - 1).event());
+                suspects.add(found.events().getLast().event());
             }
             if (untried.contains(place)) {
                 suspects.addAll(moves.disabled(place.position, place.trusted));

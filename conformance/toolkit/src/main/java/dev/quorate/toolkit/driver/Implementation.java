@@ -319,7 +319,7 @@ final class Implementation {
                         .anyMatch(method ->
                                 method.getName().equalsIgnoreCase(each.action().simpleName())))
                 .findFirst()
-                .orElse(calls.get(calls.size() - 1));
+                .orElse(calls.getLast());
         List<Call> ways = choices.apply(call);
         for (Call way : ways.isEmpty() ? List.of(call) : ways) {
             missing.computeIfAbsent(way.action(), action -> new LinkedHashSet<>())

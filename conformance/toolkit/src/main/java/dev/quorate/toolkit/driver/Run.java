@@ -301,7 +301,7 @@ final class Run implements AutoCloseable {
                     .distinct()
                     .map(wanted -> Differences.between("", wanted, value, "the spec", "the code"))
                     .toList();
-            List<String> fewest = differences.stream().min(Comparator.comparing(List::size)).orElseThrow().stream()
+            List<String> fewest = differences.stream().min(Comparator.comparingInt(List::size)).orElseThrow().stream()
                     .map(difference -> difference.replaceFirst("^\\.", ""))
                     .toList();
             throw Divergence.ofState(otherwise.get(), differences.size(), this, fewest);

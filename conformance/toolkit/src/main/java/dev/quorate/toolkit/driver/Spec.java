@@ -489,12 +489,12 @@ public final class Spec {
                 .filter(setting.moves()::isAlwaysKeptOut)
                 .toList();
         if (!keptOut.isEmpty()) {
-            throw new BadInputException("""
+            throw new BadInputException(
+                    """
                     cannot tell whether %s: the code does not refuse %s.
                     A condition around the action rejects that in every state that was seen.
                     If a caller can pass it, the code lacks a check. If not, let the method of your test refuse it.
-                    The last calls were: %s""".formatted(
-                    title(setting, false), keptOut.get(keptOut.size() - 1), Divergence.last(Shrinker.events(found))));
+                    The last calls were: %s""".formatted(title(setting, false), keptOut.getLast(), Divergence.last(Shrinker.events(found))));
         }
     }
 

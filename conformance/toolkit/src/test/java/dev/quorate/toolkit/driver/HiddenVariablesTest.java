@@ -207,7 +207,7 @@ class HiddenVariablesTest {
                 }
             }
 
-            /** A wrong guess of the order fails, too. */
+            /* A wrong guess of the order fails, too. */
             synchronized void run(int job) {
                 done.add(queue[done.size()]);
                 if (!done.contains(job)) {
@@ -234,7 +234,7 @@ class HiddenVariablesTest {
             }
         }
         class Twice extends Locked {
-            /** This race needs no guess, so it is told instead of the undecided ones. */
+            /* This race needs no guess, so it is told instead of the undecided ones. */
             @Override
             @SuppressWarnings("UnsynchronizedOverridesSynchronized")
             void run(int job) {

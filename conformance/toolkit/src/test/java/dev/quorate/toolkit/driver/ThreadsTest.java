@@ -612,7 +612,7 @@ class ThreadsTest {
             private final AtomicInteger x = new AtomicInteger();
             private final int[] payload = new int[200];
 
-            /** Does not cope with a second copy of the message, so it is never raced with itself. */
+            /* Does not cope with a second copy of the message, so it is never raced with itself. */
             void receive(int message) {
                 sum(payload);
                 x.set(x.get() + message);
@@ -862,7 +862,7 @@ class ThreadsTest {
 
             private volatile int failures;
 
-            /** Returns whether the account is locked now. */
+            /* Returns whether the account is locked now. */
             boolean fail() {
                 int next = Math.min(3, failures + 1);
                 failures = next;
@@ -1133,7 +1133,7 @@ class ThreadsTest {
                 }
             }
 
-            /** Trusts that the message is there. */
+            /* Trusts that the message is there. */
             synchronized void receive(int message) throws InterruptedException {
                 while (msgs.contains(message) && unread <= 0) {
                     wait();
@@ -1191,7 +1191,7 @@ class ThreadsTest {
             private final AtomicInteger owner = new AtomicInteger();
             private volatile int token;
 
-            /** Meanwhile, another client may have had the lock, and the same token. */
+            /* Meanwhile, another client may have had the lock, and the same token. */
             boolean acquire(int client) {
                 int next = token + 1;
                 if (next > 5 || !owner.compareAndSet(0, client)) {
@@ -1227,7 +1227,7 @@ class ThreadsTest {
 
             private final AtomicInteger x = new AtomicInteger();
 
-            /** Returns whether the counter is full now, or null if it has not counted. */
+            /* Returns whether the counter is full now, or null if it has not counted. */
             Boolean inc() {
                 int seen = x.get();
                 return (seen < 3 && x.compareAndSet(seen, seen + 1)) ? seen == 2 : null;

@@ -79,7 +79,7 @@ class FirstProjectTest {
                 if (COMMAND.matcher(line.strip()).matches()) {
                     steps.add(new Step(line.strip(), new ArrayList<>()));
                 } else {
-                    steps.get(steps.size() - 1).promised.add(line.substring(4));
+                    steps.getLast().promised.add(line.substring(4));
                 }
             }
         }

@@ -306,7 +306,7 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     }
 
     private static Zxid endOf(Diff diff) {
-        return diff.transactions().get(diff.transactions().size() - 1).zxid();
+        return diff.transactions().getLast().zxid();
     }
 
     /**
@@ -323,7 +323,7 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     private List<Message> burst(NodeId n, Node s, NodeId p, Zxid zxid) {
         List<Message> messages = new ArrayList<>(List.of(missing(n, s, p, zxid)));
         long sent = 0;
-        while (messages.get(messages.size() - 1) instanceof Diff diff) {
+        while (messages.getLast() instanceof Diff diff) {
             sent += bytes(diff.transactions());
             if (sent >= window && !completes(s, diff)) {
                 break;
@@ -335,7 +335,7 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
 
     /** What a leader knows of a follower after a burst. After several batches, it notes where they end. */
     private static Learner afterBurst(List<Message> messages) {
-        Message last = messages.get(messages.size() - 1);
+        Message last = messages.getLast();
         return last instanceof NewLeader
                 ? new Learner(SYNCHRONIZED, Zxid.NONE)
                 : new Learner(SYNCHRONIZING, messages.size() > 1 ? endOf((Diff) last) : Zxid.NONE);

@@ -211,7 +211,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             return true;
         }
         if (receive.message() instanceof Connectivity report && !reports.isEmpty()) {
-            reports.get(reports.size() - 1).put(report.from(), report);
+            reports.getLast().put(report.from(), report);
         }
         if (receive.message() instanceof ServerMessage.ElectionMessage election
                 && election.message() instanceof Notification m) {

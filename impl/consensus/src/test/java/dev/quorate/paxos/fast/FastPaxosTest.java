@@ -60,7 +60,7 @@ class FastPaxosTest {
     /** The messages that a node sends when it receives the last of these messages. */
     private static Set<Message> answer(NodeId n, Node s, List<? extends Message> messages) {
         Node before = after(n, s, messages.subList(0, messages.size() - 1));
-        return receive(n, before, messages.get(messages.size() - 1)).messages();
+        return receive(n, before, messages.getLast()).messages();
     }
 
     private static Node asked(NodeId n, Node s, Command value) {

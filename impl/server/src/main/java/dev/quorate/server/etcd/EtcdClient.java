@@ -100,15 +100,14 @@ public final class EtcdClient implements AutoCloseable {
             CompletableFuture<T> result,
             Consumer<CallException> failed) {
         int before = losses.get();
-        var unused = call.apply(servers.get(Math.floorMod(before, servers.size())))
-                .whenComplete((answer, failure) -> {
-                    if (failure instanceof CallException why) {
-                        losses.compareAndSet(before, why.outcome() == Outcome.REFUSED ? before : before + 1);
-                        failed.accept(why);
-                    } else {
-                        result.complete(answer);
-                    }
-                });
+        var _ = call.apply(servers.get(Math.floorMod(before, servers.size()))).whenComplete((answer, failure) -> {
+            if (failure instanceof CallException why) {
+                losses.compareAndSet(before, why.outcome() == Outcome.REFUSED ? before : before + 1);
+                failed.accept(why);
+            } else {
+                result.complete(answer);
+            }
+        });
     }
 
     /** Calls a method, and waits for the answer. */

@@ -162,7 +162,7 @@ public final class EtcdPort implements AutoCloseable {
         new HealthPages(frontEnd).addTo(methods);
         RequireLeader required = new RequireLeader(frontEnd);
         methods.guard(required);
-        Future<?> unused = host.thread()
+        Future<?> _ = host.thread()
                 .scheduleWithFixedDelay(hub::notifyIdle, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
         frontEnd.addListeners(List.of(renewals, hub, claims, elections, required, pages));
         frontEnd.start();

@@ -218,7 +218,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Begins to serve clients. */
     void start() {
-        Future<?> unused = thread.scheduleWithFixedDelay(this::timeOut, 1, 1, TimeUnit.SECONDS);
+        Future<?> _ = thread.scheduleWithFixedDelay(this::timeOut, 1, 1, TimeUnit.SECONDS);
         service.listen(this);
     }
 
@@ -524,7 +524,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Continues a call when something slow is done. */
     void await(CompletableFuture<?> slow, Call call, Runnable then) {
-        var unused = slow.whenComplete((done, why) -> thread.execute(() -> call.attempt(() -> {
+        var _ = slow.whenComplete((done, why) -> thread.execute(() -> call.attempt(() -> {
             if (why != null && why.getCause() instanceof StatusException known) {
                 throw known;
             } else if (why != null) {
@@ -626,7 +626,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
                 CompletableFuture.supplyAsync(() -> call.prepareReply(slow.get()), helper);
         await(computing, call, () -> computing.join().run());
         // Sending takes long, too, so the thread reads its sockets between two answers.
-        var unused = computing.whenComplete((answer, failure) -> later(0, () -> {
+        var _ = computing.whenComplete((answer, failure) -> later(0, () -> {
             isComputing = false;
             computeNext();
         }));
@@ -646,7 +646,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Does something after a delay. Even without one, the thread first reads its sockets. */
     void later(long millis, Runnable task) {
-        Future<?> unused = thread.schedule(task, millis, TimeUnit.MILLISECONDS);
+        var _ = thread.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
     long nanos() {

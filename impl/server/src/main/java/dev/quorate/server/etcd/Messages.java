@@ -55,7 +55,7 @@ final class Messages {
     /** The value of a numeric field that jetcd's classes lack; 0 if it is missing. */
     static long number(UnknownFieldSet fields, int field) {
         List<Long> values = fields.getField(field).getVarintList();
-        return values.isEmpty() ? 0 : values.get(values.size() - 1);
+        return values.isEmpty() ? 0 : values.getLast();
     }
 
     /** A field that jetcd's classes lack, with the value {@code true}. */

@@ -170,7 +170,7 @@ final class WatchHub implements FrontEnd.Listener {
                     .thenComparingLong(Share::work));
         }
         while (work > most) {
-            Share last = shares.remove(shares.size() - 1);
+            Share last = shares.removeLast();
             fallBehind(last.watch());
             work -= last.work();
         }

@@ -195,7 +195,7 @@ final class WatchStream implements Receiver<WatchRequest> {
 
     private void send(ClientWatch watch, List<io.etcd.jetcd.api.Event> events, boolean isFragment) {
         // Some clients continue after the header's revision, so it must not pass events that are still to come.
-        long revision = events.get(events.size() - 1).getKv().getModRevision();
+        long revision = events.getLast().getKv().getModRevision();
         WatchResponse.Builder response = response(watch.id, revision).addAllEvents(events);
         if (isFragment) {
             response.setUnknownFields(Messages.flag(FRAGMENT));

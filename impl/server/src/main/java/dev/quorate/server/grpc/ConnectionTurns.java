@@ -60,7 +60,7 @@ final class ConnectionTurns {
             if (isBusy) {
                 busyNanos = 0;
                 // Unlike an ordinary task, this one runs only after the thread has read its sockets.
-                var unused = thread.schedule(this::turn, 0, TimeUnit.NANOSECONDS);
+                var _ = thread.schedule(this::turn, 0, TimeUnit.NANOSECONDS);
             }
         }
     }

@@ -64,6 +64,6 @@ final class Crowd {
 
     /** Unlike an ordinary task, this one runs only after those that are queued now. */
     private static void inNextRound(ScheduledExecutorService thread, Runnable task) {
-        var unused = thread.schedule(task, 0, TimeUnit.NANOSECONDS);
+        var _ = thread.schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 }

@@ -73,7 +73,7 @@ final class FrameLimits extends ChannelDuplexHandler {
             } else if (sinceWrite >= batch) {
                 int covered = sinceWrite;
                 sinceWrite = 0;
-                var unused = context.write(Unpooled.EMPTY_BUFFER).addListener(written -> total -= covered);
+                var _ = context.write(Unpooled.EMPTY_BUFFER).addListener(written -> total -= covered);
             }
         }
     }
@@ -133,7 +133,7 @@ final class FrameLimits extends ChannelDuplexHandler {
             written = context.alloc().ioBuffer(piece.readableBytes()).writeBytes(piece);
             piece.release();
         }
-        var unused = context.write(written, promise);
+        var _ = context.write(written, promise);
     }
 
     /** The length of the frame of data that the library is reading; 0 if the connection has ended. */

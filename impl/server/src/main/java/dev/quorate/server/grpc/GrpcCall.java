@@ -351,7 +351,7 @@ final class GrpcCall implements Call {
         } else if (keepsUp && !isRetrying) {
             // It waits for other calls, so the library will not wake it.
             isRetrying = true;
-            var unused = connection.eventLoop().schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = connection.eventLoop().schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
         isAwaited = true;
         return false;

@@ -92,7 +92,7 @@ public final class GrpcClient implements AutoCloseable {
             // The call then ends, and tells whether it was sent.
             Future<?> timer =
                     group.schedule(() -> call.cancel("timeout", null), timeout.toNanos(), TimeUnit.NANOSECONDS);
-            var unused = answer.whenComplete((done, failure) -> timer.cancel(false));
+            var _ = answer.whenComplete((done, failure) -> timer.cancel(false));
         });
         return answer;
     }
@@ -114,7 +114,7 @@ public final class GrpcClient implements AutoCloseable {
         if (group.isShuttingDown()) {
             return false;
         }
-        Future<?> unused = group.schedule(task, millis, TimeUnit.MILLISECONDS);
+        var _ = group.schedule(task, millis, TimeUnit.MILLISECONDS);
         return true;
     }
 

@@ -100,7 +100,7 @@ public final class GrpcPort implements AutoCloseable {
         };
         Future<?> timer = thread().schedule(closeIfSilent, HANDSHAKE.toSeconds(), TimeUnit.SECONDS);
         // It would keep a closed connection in memory.
-        var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
+        var _ = channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
     private void adopt(Channel channel, int looks) {
@@ -108,7 +108,7 @@ public final class GrpcPort implements AutoCloseable {
         if (!channel.isActive() || (waits && looks == 0)) {
             NettyChannels.close(channel);
         } else if (waits) {
-            var unused = thread().schedule(() -> adopt(channel, looks - 1), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = thread().schedule(() -> adopt(channel, looks - 1), LOOK_MILLIS, TimeUnit.MILLISECONDS);
         } else {
             grpc.adopt(channel, FRAMES_NANOS);
         }

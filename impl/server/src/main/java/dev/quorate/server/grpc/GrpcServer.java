@@ -215,7 +215,7 @@ public final class GrpcServer implements AutoCloseable {
         }
         Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
         connections.put(ends, channel);
-        var unused = channel.closeFuture().addListener(closed -> connections.remove(ends, channel));
+        var _ = channel.closeFuture().addListener(closed -> connections.remove(ends, channel));
         if (isClosed) {
             NettyChannels.abort(channel);
         } else {

@@ -107,7 +107,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Gathers the parts of each request for this handler. It disconnects a client whose request finds no memory. */
     HttpObjectAggregator aggregator() {
         return new HttpObjectAggregator(2 * server.maxBytes) {
-            /** The library answers some requests itself, and these answers must neither pile up nor overtake others. */
+            /* The library answers some requests itself, and these answers must neither pile up nor overtake others. */
             @Override
             public void channelRead(ChannelHandlerContext context, Object part) throws Exception {
                 if (part instanceof HttpRequest && isAnswering(context)) {
@@ -154,7 +154,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         } else if (page.isPresent()) {
             CompletableFuture<Page> making = page.get().get(uri.parameters());
             awaitedPage = Optional.of(making);
-            var unused = making.whenCompleteAsync(
+            var _ = making.whenCompleteAsync(
                     (made, failure) -> {
                         awaitedPage = Optional.empty();
                         respond(context, failure == null ? made : error(Code.INTERNAL, failure.toString()), keepAlive);
@@ -209,7 +209,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 .set(HttpHeaderNames.CONTENT_TYPE, page.type())
                 .set(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes());
         HttpUtil.setKeepAlive(response, keepAlive);
-        var unused = write(context, response).addListener(keepAlive ? written -> {} : ChannelFutureListener.CLOSE);
+        var _ = write(context, response).addListener(keepAlive ? written -> {} : ChannelFutureListener.CLOSE);
     }
 
     /** Netty would reserve three bytes for each character, while only the written ones are counted. */
@@ -364,14 +364,14 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
                 response.headers().set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON);
                 HttpUtil.setTransferEncodingChunked(response, true);
-                var unused = context.write(response);
+                var _ = context.write(response);
             }
             writeLine("{\"result\":" + json + "}");
         }
 
         private void writeLine(String json) {
             server.sendOrAbort(context.channel(), () -> {
-                var unused = write(context, new DefaultHttpContent(utf8(context.alloc(), json + "\n")));
+                var _ = write(context, new DefaultHttpContent(utf8(context.alloc(), json + "\n")));
             });
         }
 
@@ -379,7 +379,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         public void end() {
             if (!hasEnded) {
                 if (hasBegun) {
-                    var unused = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
+                    var _ = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
                             .addListener(keepAlive ? written -> {} : ChannelFutureListener.CLOSE);
                 } else if (method.isStream()) {
                     respond(context, Page.json(200, ""), keepAlive);

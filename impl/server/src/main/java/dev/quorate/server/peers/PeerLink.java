@@ -116,7 +116,7 @@ final class PeerLink {
         InetSocketAddress next = known.get(attempts % known.size());
         address = Printable.address(next);
         if (next.isUnresolved()) {
-            var unused = CompletableFuture.supplyAsync(
+            var _ = CompletableFuture.supplyAsync(
                             () -> new InetSocketAddress(next.getHostString(), next.getPort()), RESOLVER)
                     .thenAcceptAsync(this::connect, loop);
         } else {

@@ -38,7 +38,7 @@ public interface Pace {
                 urgent = now;
             }
 
-            /** Returns when the transfer may start. */
+            /* Returns when the transfer may start. */
             private long reserve(long bytes) {
                 long now = System.nanoTime();
                 long nanos = bytes * 1_000_000_000L / bytesPerSecond;

@@ -71,7 +71,7 @@ public final class BackupStream implements AutoCloseable {
     private void write(Backup<?> backup) {
         try {
             // It may have been given up while it waited for a thread.
-            var unused = awaitReceiver();
+            var _ = awaitReceiver();
             OutputStream pieces = new BufferedOutputStream(new Pieces(), PIECE_BYTES);
             backup.write(pieces);
             pieces.flush();

@@ -382,11 +382,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         turnedAt = now;
         boolean isExcused = node.serving() && now > node.reads().contact() + timeout && now <= servesUntil();
         List<Node.Goal> goals = node.reads().goals();
-        lag.look(
-                awake,
-                machine.applied(),
-                goals.isEmpty() ? 0 : goals.get(goals.size() - 1).index(),
-                isFetching);
+        lag.look(awake, machine.applied(), goals.isEmpty() ? 0 : goals.getLast().index(), isFetching);
         // A deposed leader with a slow disk is excused at first, and learns only seconds later that it is behind.
         boolean isReadLate = !reads.isEmpty() && awake - reads.peek().since() > Math.max(Lag.LIMIT, 2 * timeout);
         if ((lag.isLong() || isReadLate) && node.serving()) {

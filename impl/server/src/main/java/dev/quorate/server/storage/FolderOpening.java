@@ -70,7 +70,7 @@ record FolderOpening(long number, Recovery recovery, Segment segment) {
     private static Segment resume(Folder folder, Recovery recovery, Options options) throws IOException {
         List<Long> segments = recovery.segments();
         Recovery.Tail tail = recovery.tail();
-        Segment segment = Segment.open(folder, segments.get(segments.size() - 1), tail.end(), options);
+        Segment segment = Segment.open(folder, segments.getLast(), tail.end(), options);
 
         try {
             if (tail.tornBytes() > 0) {

@@ -41,7 +41,7 @@ record Recovery(long secret, long checkpoint, List<Long> segments, Tail tail) {
     static Recovery of(Folder folder, long secret) throws IOException {
         List<String> names = folder.names();
         List<Long> checkpoints = FileNames.checkpoints(names);
-        long checkpoint = checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1);
+        long checkpoint = checkpoints.isEmpty() ? 0 : checkpoints.getLast();
         if (checkpoint > 0) {
             Checkpoints.read(folder, secret, checkpoint, record -> {});
         }

@@ -218,7 +218,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             busyNanos += port.frontEnd.host().nanos() - start;
             if (busyNanos >= TURN_NANOS) {
                 // Unlike an ordinary task, this one runs only after the thread has read its sockets.
-                var unused = channel.eventLoop().schedule(this::takeNextTurn, 0, TimeUnit.NANOSECONDS);
+                var _ = channel.eventLoop().schedule(this::takeNextTurn, 0, TimeUnit.NANOSECONDS);
             }
         }
         limitInput();
@@ -317,7 +317,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         channel.config().setAutoRead(reads);
         if ((!packets.isEmpty() || awaitedBytes > 0 || client.isMoving()) && !vouching && isOpen()) {
             vouching = true;
-            var unused = channel.eventLoop().schedule(this::vouch, port.config.tickMillis() / 2, TimeUnit.MILLISECONDS);
+            var _ = channel.eventLoop().schedule(this::vouch, port.config.tickMillis() / 2, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -378,7 +378,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return false;
         } else if (!retrying) {
             retrying = true;
-            var unused = channel.eventLoop().schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = channel.eventLoop().schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
         return true;
     }
@@ -435,7 +435,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             packet.release();
             return;
         }
-        var unused = channel.write(packet).addListener(done -> {
+        var _ = channel.write(packet).addListener(done -> {
             count(-next.bytes() - copy);
             if (!done.isSuccess() && isOpen()) {
                 fail(done.cause());
@@ -482,7 +482,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         forgetUnread();
         // Its writes are still on their way to the log.
         if (replies.bytes() > 0) {
-            var unused = port.frontEnd
+            var _ = port.frontEnd
                     .host()
                     .thread()
                     .schedule(replies::abandon, port.config.tickMillis(), TimeUnit.MILLISECONDS);

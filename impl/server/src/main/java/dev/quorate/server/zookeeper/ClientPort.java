@@ -26,7 +26,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -156,8 +155,7 @@ public final class ClientPort implements AutoCloseable {
             addresses.publish();
             reconfiguration.finish();
         };
-        Future<?> unused =
-                frontEnd.host().thread().scheduleWithFixedDelay(publish, 0, PUBLISH_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = frontEnd.host().thread().scheduleWithFixedDelay(publish, 0, PUBLISH_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Serves a new connection. Only for the port's thread. */

@@ -102,7 +102,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     /** Unlike an ordinary task, this one runs only after the thread has read its sockets. */
     private void afterSockets(Runnable task) {
-        var unused = host.thread().schedule(task, 0, TimeUnit.NANOSECONDS);
+        var _ = host.thread().schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 
     void listen() {

@@ -92,7 +92,7 @@ final class Packets {
         ByteBuf packet = allocator.buffer(FIRST_BYTES);
         packet.writeInt(0);
         BinaryOutputArchive archive = BinaryOutputArchive.getArchive(new ByteBufOutputStream(packet) {
-            /** Netty would copy the whole packet for each further 4 MB. */
+            /* Netty would copy the whole packet for each further 4 MB. */
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
                 if (!packet.isWritable(length + LENGTH_BYTES)) {

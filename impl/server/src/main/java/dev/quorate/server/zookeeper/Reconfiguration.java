@@ -106,7 +106,7 @@ final class Reconfiguration {
                         .allMatch(list -> list == null || list.length() <= MAX_LIST_CHARACTERS),
                 ErrorCode.BAD_ARGUMENTS);
         // Not every client may take the lock.
-        Plan unused = plan(request, client);
+        var _ = plan(request, client);
         unlockForRemovedServer();
         frontEnd.submit(new Transaction.OpenSession(frontEnd.newPassword(), LOCK_TIMEOUT_MILLIS), opened -> {
             Answer.Connected session = (Answer.Connected) opened;
@@ -191,7 +191,7 @@ final class Reconfiguration {
     }
 
     private void carryOut(Plan plan, List<Identity> client, Consumer<Supplier<ReplyBody>> answered) {
-        CompletableFuture<?> unused = server.change(plan.joining(), plan.leaving())
+        CompletableFuture<?> _ = server.change(plan.joining(), plan.leaving())
                 .whenCompleteAsync(
                         (nothing, failure) -> {
                             Plan made = failure == null ? plan : completedPart(plan);

@@ -179,7 +179,7 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
             private final WriteTimes times = new WriteTimes();
             private int looks;
 
-            /** Suppose that each look began with the first path. Busy containers could keep all later znodes for ever. */
+            /* Suppose that each look began with the first path. Busy containers could keep all later znodes for ever. */
             private String last = "";
 
             @Override

@@ -221,7 +221,7 @@ class KeysRoundTripProperties {
             if (!page.getMore()) {
                 return all;
             }
-            next.setKey(all.get(all.size() - 1).getKey().concat(ByteString.copyFrom(new byte[1])));
+            next.setKey(all.getLast().getKey().concat(ByteString.copyFrom(new byte[1])));
         }
     }
 }

@@ -126,7 +126,7 @@ class EtcdPortProperties {
             call(client, port, COUNT, bugs).get(1, TimeUnit.MINUTES);
             for (Request request : requests) {
                 // Some calls never end, such as a watch. So wait for a later read instead.
-                var unused = call(client, port, request.message(), bugs);
+                var _ = call(client, port, request.message(), bugs);
                 call(client, port, COUNT, bugs).get(1, TimeUnit.MINUTES);
             }
             // HTTP/2 lets short messages overtake long ones. This one is refused, after all others have arrived.
@@ -164,7 +164,7 @@ class EtcdPortProperties {
                 CompletableFuture<?> call = method.isClientStreaming()
                         ? client.stream(port.address(), sent, reply -> {})
                         : client.call(port.address(), sent, Duration.ofHours(1));
-                var unused = call.whenComplete((reply, why) -> {
+                var _ = call.whenComplete((reply, why) -> {
                     if (why != null && why.getMessage().contains("internal error")) {
                         bugs.add(path + ": " + why.getMessage());
                     }

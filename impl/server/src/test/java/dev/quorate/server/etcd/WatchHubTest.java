@@ -229,7 +229,7 @@ class WatchHubTest {
 
         assertEquals(
                 LongStream.rangeClosed(1, 9).map(round -> 3 * round).boxed().toList(), revisions());
-        assertEquals(state.revision(), call.sent.get(call.sent.size() - 1).getCompactRevision());
+        assertEquals(state.revision(), call.sent.getLast().getCompactRevision());
     }
 
     /** Opens another stream, with 4,000 watches of all keys. */

@@ -130,7 +130,7 @@ class FrameLimitsTest {
                                 context.fireChannelRead(frame);
                             }
                         });
-        var unused = connection.closeFuture().addListener(closed -> heldAtEnd.complete(0L));
+        var _ = connection.closeFuture().addListener(closed -> heldAtEnd.complete(0L));
     }
 
     @Test

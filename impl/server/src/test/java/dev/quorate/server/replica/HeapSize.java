@@ -37,7 +37,7 @@ public final class HeapSize {
         List<Object> open = new ArrayList<>(List.of(root));
         long bytes = 0;
         while (!open.isEmpty()) {
-            Object next = open.remove(open.size() - 1);
+            Object next = open.removeLast();
             if (next == null
                     || next instanceof Class
                     || next instanceof Thread

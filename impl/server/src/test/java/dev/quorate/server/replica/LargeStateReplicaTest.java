@@ -258,7 +258,7 @@ class LargeStateReplicaTest {
             }
 
             assertTrue(write.getAsBoolean(), bursts::toString);
-            assertTrue(bursts.get(bursts.size() - 1) < keys / 40, bursts::toString);
+            assertTrue(bursts.getLast() < keys / 40, bursts::toString);
         }
     }
 

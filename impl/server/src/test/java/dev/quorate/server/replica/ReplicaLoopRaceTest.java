@@ -26,7 +26,7 @@ class ReplicaLoopRaceTest {
         private final Queue<CompletableFuture<Boolean>> work = new ConcurrentLinkedQueue<>();
 
         public Woken() {
-            var unused = new ReplicaLoop(this, LOOP, failure -> {});
+            var _ = new ReplicaLoop(this, LOOP, failure -> {});
         }
 
         @Operation

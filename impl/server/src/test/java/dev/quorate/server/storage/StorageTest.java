@@ -208,7 +208,7 @@ class StorageTest {
                         "rename to log-0000000000000000002",
                         "force folder"),
                 disk.done.subList(0, 4));
-        assertEquals("force log-0000000000000000002", disk.done.get(disk.done.size() - 1));
+        assertEquals("force log-0000000000000000002", disk.done.getLast());
     }
 
     @Test

@@ -51,8 +51,7 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
         listener = newListener;
         listener.serving(state);
         listener.turnEnded();
-        Future<?> unused =
-                thread.scheduleWithFixedDelay(this::clean, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> _ = thread.scheduleWithFixedDelay(this::clean, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void clean() {

@@ -47,7 +47,7 @@ public final class ForwardingBugs {
             method = "signs",
             model = "forwarding/lost-sign")
     public static Set<Long> lostSign(List<Asked> asked) {
-        return asked.get(asked.size() - 1).signs();
+        return asked.getLast().signs();
     }
 
     @Bug(

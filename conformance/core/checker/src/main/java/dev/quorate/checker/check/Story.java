@@ -38,14 +38,14 @@ record Story(Model model, TlcResult result) {
             lastStep(failure);
             result.loop().ifPresent(start -> loop(start, failure));
         } else if (!states.isEmpty()) {
-            failure.after(steps(1, states.size())).variables(states.get(states.size() - 1));
+            failure.after(steps(1, states.size())).variables(states.getLast());
         }
         return failure;
     }
 
     private void lastStep(Failure failure) {
         List<Map<String, Value>> states = result.trace();
-        Map<String, Value> after = states.get(states.size() - 1);
+        Map<String, Value> after = states.getLast();
         Map<String, Value> before = states.get(Math.max(0, states.size() - 2));
         Value event = after.get(Trace.EVENT);
         if (event != null) {

@@ -61,7 +61,7 @@ public interface SpecGraph extends AutoCloseable {
     record Step(List<Call> calls, State to, boolean withinBounds) {
         /** The innermost action. */
         public Call call() {
-            return calls.get(calls.size() - 1);
+            return calls.getLast();
         }
     }
 

@@ -205,7 +205,7 @@ public final class SpecFolder {
         List<Path> todo = new ArrayList<>(List.of(root));
         Set<Path> linked = new HashSet<>();
         while (!todo.isEmpty()) {
-            for (Path file : list(todo.remove(todo.size() - 1))) {
+            for (Path file : list(todo.removeLast())) {
                 if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
                     if (!Files.isSymbolicLink(file) || leadsElsewhere(file, linked)) {
                         todo.add(file);

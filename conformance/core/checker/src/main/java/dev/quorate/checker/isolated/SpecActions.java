@@ -102,7 +102,7 @@ public final class SpecActions {
 
         /** The innermost of the definitions that lead to this branch. */
         public Call last() {
-            return calls.get(calls.size() - 1);
+            return calls.getLast();
         }
 
         private boolean isInAction() {
@@ -411,7 +411,7 @@ public final class SpecActions {
 
     /** The name of a definition. Inside {@code A!Next}, the action {@code Up} is {@code A!Up}. */
     private static String name(OpApplNode application, List<String> path) {
-        String around = path.isEmpty() ? "" : path.get(path.size() - 1);
+        String around = path.isEmpty() ? "" : path.getLast();
         return around.substring(0, around.lastIndexOf('!') + 1)
                 + application.getOperator().getName();
     }

@@ -52,7 +52,7 @@ final class SpecAlias implements Function<Alias, Optional<String>> {
                         TlcMaker.of(values.get(variable.getName().toString())));
             }
             if (!states.isEmpty()) {
-                state.setPredecessor(states.get(states.size() - 1));
+                state.setPredecessor(states.getLast());
             }
             states.add(state);
         }

@@ -50,7 +50,7 @@ final class SpecSyntax implements Syntax {
     }
 
     private static Stream<Unit> theorem(List<TreeNode> parts) {
-        TreeNode last = parts.get(parts.size() - 1);
+        TreeNode last = parts.getLast();
         return last.isKind(SyntaxTreeConstants.N_Proof) || last.isKind(SyntaxTreeConstants.N_TerminalProof)
                 ? Stream.of(unit(Kind.THEOREM, parts.subList(0, parts.size() - 1)), unit(Kind.PROOF, List.of(last)))
                 : Stream.of(unit(Kind.THEOREM, parts));
@@ -62,7 +62,7 @@ final class SpecSyntax implements Syntax {
         boolean isNamed = kind == Kind.THEOREM && tokens.indexOf("==") == 2;
         String name = tokens.get(isNamed ? 1 : 0).replaceFirst("^(VARIABLE|CONSTANT)S$", "$1");
         Location first = nodes.get(0).getLocation();
-        Location last = nodes.get(nodes.size() - 1).getLocation();
+        Location last = nodes.getLast().getLocation();
         return new Unit(name, kind, tokens, first.beginLine(), first.beginColumn(), last.endLine(), last.endColumn());
     }
 

@@ -156,7 +156,7 @@ final class CommunityClasses {
         AnnotationVisitor values = new AnnotationVisitor(Opcodes.ASM9) {
             @Override
             public void visit(String name, Object value) {
-                found.get(found.size() - 1).put(name, value);
+                found.getLast().put(name, value);
             }
         };
         MethodVisitor marks = new MethodVisitor(Opcodes.ASM9) {

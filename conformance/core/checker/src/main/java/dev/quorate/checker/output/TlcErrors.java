@@ -103,8 +103,8 @@ final class TlcErrors {
     void add(int code, String text) {
         switch (code) {
             case ErrorReplay.ERROR -> replayed.add(new Replayed(text, new StringBuilder(), new StringBuilder()));
-            case ErrorReplay.CALLS -> replayed.get(replayed.size() - 1).calls.append(text);
-            case ErrorReplay.STATE -> replayed.get(replayed.size() - 1).state.append(text);
+            case ErrorReplay.CALLS -> replayed.getLast().calls.append(text);
+            case ErrorReplay.STATE -> replayed.getLast().state.append(text);
             default -> printed.add(new Printed(code, text));
         }
     }

@@ -335,7 +335,7 @@ public final class TlcOutput {
         boolean isFound = verdict == Verdict.VIOLATED || verdict == Verdict.ERROR;
         List<SourceLine> places = new ArrayList<>();
         if (isFound) {
-            places.addAll(errors.lines(modules, headings.isEmpty() ? "" : headings.get(headings.size() - 1)));
+            places.addAll(errors.lines(modules, headings.isEmpty() ? "" : headings.getLast()));
             logLine().ifPresent(places::add);
             errors.state().ifPresent(this::addLastState);
         }
@@ -404,7 +404,7 @@ public final class TlcOutput {
     /** TLC's trace may end before a state in which a constraint, the VIEW or a temporal property cannot be evaluated. */
     private void addLastState(String text) {
         Map<String, Value> state = state(text.substring(text.indexOf('\n') + 1));
-        Map<String, Value> last = trace.isEmpty() ? state : trace.get(trace.size() - 1);
+        Map<String, Value> last = trace.isEmpty() ? state : trace.getLast();
         // An ALIAS shows other variables.
         if (state.keySet().equals(last.keySet()) && !state.equals(last)) {
             addState(text);

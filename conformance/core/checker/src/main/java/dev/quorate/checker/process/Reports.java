@@ -73,7 +73,7 @@ final class Reports {
                 return values.get(in.getIntValue());
             }
             values.add(ValueParser.parse(in.getText()));
-            return values.get(values.size() - 1);
+            return values.getLast();
         }
     }
 }

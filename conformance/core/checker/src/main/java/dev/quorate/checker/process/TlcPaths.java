@@ -82,7 +82,7 @@ record TlcPaths(TlcRun run, Map<Long, Long> predecessors) implements Paths {
         }
 
         private void extend(List<GraphState> path, Predicate<GraphState> isWanted) {
-            spec.successors(path.get(path.size() - 1)).stream()
+            spec.successors(path.getLast()).stream()
                     .filter(isWanted)
                     .findFirst()
                     .ifPresent(path::add);

@@ -295,7 +295,7 @@ public final class ModuleText {
     /** The name of the assumption whose formula begins at a place; empty if it has none. */
     public Optional<String> nameOfAssumption(int line, int column) {
         List<String> lines = text.lines().limit(line).toList();
-        String last = lines.get(lines.size() - 1);
+        String last = lines.getLast();
         String upTo = String.join("\n", lines.subList(0, lines.size() - 1)) + "\n"
                 + last.substring(0, Math.min(last.length(), column));
         return ASSUME.matcher(upTo).results().reduce((one, next) -> next).map(found -> found.group(1));

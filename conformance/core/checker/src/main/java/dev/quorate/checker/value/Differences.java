@@ -102,7 +102,7 @@ public final class Differences {
             boolean isLonger = wanted.size() > common;
             List<Value> rest = (isLonger ? wanted : found).subList(common, Math.max(wanted.size(), found.size()));
             lines.add("%s: %s has %d elements, %s %d; the last: %s"
-                    .formatted(path, wantedBy, wanted.size(), foundIn, found.size(), shown(rest.get(rest.size() - 1))));
+                    .formatted(path, wantedBy, wanted.size(), foundIn, found.size(), shown(rest.getLast())));
         }
     }
 

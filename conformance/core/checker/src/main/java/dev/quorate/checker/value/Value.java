@@ -262,7 +262,7 @@ public sealed interface Value {
         Set<String> names = new HashSet<>();
         List<Value> todo = new ArrayList<>(List.of(this));
         while (!todo.isEmpty()) {
-            Value value = todo.remove(todo.size() - 1);
+            Value value = todo.removeLast();
             if (value instanceof ModelValue model) {
                 names.add(model.name());
             } else if (value instanceof SetValue set) {

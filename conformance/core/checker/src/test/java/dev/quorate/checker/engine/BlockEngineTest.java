@@ -53,7 +53,7 @@ class BlockEngineTest {
     }
 
     private static Optional<Ending> expandLast(BlockEngine engine, Set<String> facts, List<Chunk> levels) {
-        Input only = new Input(levels.get(levels.size() - 1).states(), 0, BitSet.valueOf(new long[] {1}));
+        Input only = new Input(levels.getLast().states(), 0, BitSet.valueOf(new long[] {1}));
         return engine.expand(facts, List.of(only), 100, levels::add);
     }
 

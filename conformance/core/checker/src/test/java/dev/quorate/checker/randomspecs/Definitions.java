@@ -65,7 +65,7 @@ final class Definitions {
         Set<String> needed = new LinkedHashSet<>();
         List<String> todo = new ArrayList<>(words);
         while (!todo.isEmpty()) {
-            String word = todo.remove(todo.size() - 1);
+            String word = todo.removeLast();
             if (needed.add(word)) {
                 todo.addAll(
                         word.contains("!")

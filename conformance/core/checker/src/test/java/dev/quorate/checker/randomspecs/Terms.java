@@ -111,7 +111,7 @@ record Terms(Choices choices, Maps maps, List<Name> names, int depth) {
 
     /** A formula that reads the name that was bound last. */
     String aboutNewest() {
-        return about(names.get(names.size() - 1));
+        return about(names.getLast());
     }
 
     /** A formula that reads this name. */

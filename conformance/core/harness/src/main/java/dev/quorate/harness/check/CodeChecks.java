@@ -218,7 +218,7 @@ public record CodeChecks(Checks checks, Traces traces) {
     private Optional<Path> saved(Model model, Paths paths, Divergence divergence) {
         List<Map<String, Value>> path = new ArrayList<>(paths.to(divergence.place()));
         if (!path.isEmpty() && divergence.kind() == Divergence.Kind.ENABLED) {
-            Map<String, Value> same = new TreeMap<>(path.get(path.size() - 1));
+            Map<String, Value> same = new TreeMap<>(path.getLast());
             same.put("event", ValueParser.parse(divergence.event()));
             path.add(same);
         }

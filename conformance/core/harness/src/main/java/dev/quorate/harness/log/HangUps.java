@@ -142,7 +142,7 @@ final class HangUps {
         long close = closed.getOrDefault(event.node(), 0L);
         long known = event.clock().getOrDefault(sender, 0L);
         // Only the first message after the close matters: the later ones were sent after it.
-        if (close > 0 && (earlier.isEmpty() || earlier.get(earlier.size() - 1).count() <= close)) {
+        if (close > 0 && (earlier.isEmpty() || earlier.getLast().count() <= close)) {
             closesBefore
                     .computeIfAbsent(sender, n -> new HashMap<>())
                     .computeIfAbsent(known, n -> new HashMap<>())

@@ -51,7 +51,7 @@ final class PlayedCluster<S, E, M, G> {
 
     private void add(Cluster<S, E, M, G> next) {
         history.addAll(next.andForced());
-        cluster = history.get(history.size() - 1);
+        cluster = history.getLast();
     }
 
     Cluster<S, E, M, G> now() {

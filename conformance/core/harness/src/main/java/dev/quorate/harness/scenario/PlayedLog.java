@@ -52,7 +52,7 @@ public record PlayedLog<S, E, M>(
                 if (!problem.isEmpty()) {
                     return problem;
                 }
-                taken.remove(taken.size() - 1);
+                taken.removeLast();
             }
         }
         return problem(taken, validate(taken, library, options));

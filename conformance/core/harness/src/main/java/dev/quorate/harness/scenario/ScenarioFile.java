@@ -32,7 +32,7 @@ public record ScenarioFile(String name, List<Line> lines) {
         for (String line : text.replace("\uFEFF", "").lines().toList()) {
             number++;
             if (line.startsWith(OUTPUT) && !lines.isEmpty()) {
-                lines.get(lines.size() - 1).recorded().add(line);
+                lines.getLast().recorded().add(line);
             } else {
                 lines.add(new Line(number, line.stripTrailing(), new ArrayList<>()));
             }

@@ -58,7 +58,7 @@ final class Storyline {
     }
 
     private Moment last() {
-        return moments.get(moments.size() - 1);
+        return moments.getLast();
     }
 
     /** Notes that the cluster's new states come from this line of the scenario. */

@@ -70,7 +70,7 @@ final class Transcript<S, M> {
                 .forEach(letter -> entry.lost
                         .computeIfAbsent(described(letter.message()), text -> new TreeSet<>())
                         .add(letter.to()));
-        if (entries.isEmpty() || !entries.get(entries.size() - 1).absorb(entry)) {
+        if (entries.isEmpty() || !entries.getLast().absorb(entry)) {
             entries.add(entry);
         }
     }

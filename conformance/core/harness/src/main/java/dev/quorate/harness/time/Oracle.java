@@ -38,7 +38,7 @@ final class Oracle<S, E, M> {
                 .filter(other -> other != null && reached.contains(other))
                 .toList();
         return votes.stream()
-                .max(Comparator.comparing(
+                .max(Comparator.comparingLong(
                         candidate -> votes.stream().filter(candidate::equals).count()))
                 .map(leader.get()::equals)
                 .orElse(reached.contains(leader.get()));

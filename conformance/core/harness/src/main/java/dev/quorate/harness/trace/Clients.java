@@ -192,7 +192,7 @@ public final class Clients<S, E> {
 
     private Optional<Command> lastApplied(S state) {
         List<Command> applied = trace.service().applied(state);
-        return applied.isEmpty() ? Optional.empty() : Optional.of(applied.get(applied.size() - 1));
+        return applied.isEmpty() ? Optional.empty() : Optional.of(applied.getLast());
     }
 
     private void end(Predicate<Request> which, Status status, Optional<Command> answer) {

@@ -110,8 +110,8 @@ public final class CoverageTraces {
         while (!candidates.isEmpty()) {
             Trace best = Collections.max(
                     candidates.keySet(),
-                    Comparator.comparing((Trace trace) -> gain(candidates.get(trace), covered))
-                            .thenComparing(trace -> -trace.states().size()));
+                    Comparator.comparingInt((Trace trace) -> gain(candidates.get(trace), covered))
+                            .thenComparingInt(trace -> -trace.states().size()));
             BitSet branches = candidates.get(best);
             if (gain(branches, covered) == 0) {
                 break;

@@ -352,7 +352,7 @@ public final class MessageFlow {
                 .filter(next -> next != row)
                 .forEach(next -> waitsFor.merge(next, 1, Integer::sum)));
         PriorityQueue<Row> ready = new PriorityQueue<>(
-                Comparator.comparing((Row row) -> row.steps.first()).thenComparing(rows::indexOf));
+                Comparator.comparing((Row row) -> row.steps.first()).thenComparingInt(rows::indexOf));
         all.stream().filter(row -> !waitsFor.containsKey(row)).forEach(ready::add);
         List<Row> sorted = new ArrayList<>();
         while (!ready.isEmpty()) {
@@ -384,7 +384,7 @@ public final class MessageFlow {
                                 .filter(field -> !field.getKey().equals("type") && !without.contains(field.getKey()))
                                 .filter(field ->
                                         !EMPTY.contains(field.getValue().toString()))
-                                .sorted(Comparator.comparing(field ->
+                                .sorted(Comparator.comparingInt(field ->
                                         RECENCY.contains(field.getKey()) ? RECENCY.indexOf(field.getKey()) : 9))
                                 .map(field -> field.getKey() + " " + Words.text(field.getValue())))
                 .collect(Collectors.joining(", "));

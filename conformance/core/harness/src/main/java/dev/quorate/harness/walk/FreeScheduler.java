@@ -251,7 +251,7 @@ final class FreeScheduler<S, E, M> {
                     switch (random.nextInt(5) == 0 ? Order.ANY : order) {
                         case ANY -> any(free);
                         case OLDEST -> free.get(0);
-                        case NEWEST -> free.get(free.size() - 1);
+                        case NEWEST -> free.getLast();
                     });
         }
     }

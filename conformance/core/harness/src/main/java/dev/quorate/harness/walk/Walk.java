@@ -234,8 +234,7 @@ public final class Walk<S, E, M> {
     /** Describes the violation at the end of this walk. */
     Failure failure() {
         WorldCodec<S, E, M> codec = new WorldCodec<>(binding());
-        Failure failure =
-                Failure.of(thrown.or(this::violated).orElseThrow()).event(codec.event(choices.get(choices.size() - 1)));
+        Failure failure = Failure.of(thrown.or(this::violated).orElseThrow()).event(codec.event(choices.getLast()));
         cluster.byNode()
                 .forEach((node, state) -> failure.node(Failure.state(
                         node.name(),

@@ -59,7 +59,7 @@ public final class Findings {
     }
 
     void put(String bug, Layer layer, Optional<BugFinding> finding) {
-        all.computeIfAbsent(bug, name -> new TreeMap<>(Comparator.comparing(BugCatalog.layers()::indexOf)))
+        all.computeIfAbsent(bug, name -> new TreeMap<>(Comparator.comparingInt(BugCatalog.layers()::indexOf)))
                 .put(layer, finding);
     }
 

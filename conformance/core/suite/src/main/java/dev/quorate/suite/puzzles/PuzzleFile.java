@@ -30,7 +30,7 @@ final class PuzzleFile {
                         scenario.size() + 1, key, line.substring(key.length()).strip()));
                 inField = !key.equals(SOLUTION);
             } else if (inField && key.isEmpty() && !line.isBlank()) {
-                Field last = fields.remove(fields.size() - 1);
+                Field last = fields.removeLast();
                 fields.add(new Field(last.line(), last.key(), (last.text() + " " + line.strip()).strip()));
             } else {
                 inField = false;

@@ -34,7 +34,7 @@ record DnsCacheGhost(List<Held> held) {
 
     /** The authority's current value. */
     Held last() {
-        return held.get(held.size() - 1);
+        return held.getLast();
     }
 
     /** The last place of a value in the list; empty if the authority never held it. */

@@ -36,7 +36,7 @@ record GossipGhost(PMap<Version, PSet<Version>> pasts) {
     private PSet<Version> seenBy(Set<Version> copy) {
         PSet<Version> longest = copy.stream()
                 .map(pasts::get)
-                .max(Comparator.comparing(Set::size))
+                .max(Comparator.comparingInt(Set::size))
                 .orElse(HashTreePSet.empty());
         PSet<Version> seen = longest.plusAll(copy);
         for (Version v : copy) {

@@ -82,7 +82,7 @@ public final class Results {
                 .map(result -> result.fact(Result.UNCHANGED_SINCE))
                 .sorted()
                 .toList();
-        return dates.isEmpty() || dates.contains("") ? "" : ", unchanged since " + dates.get(dates.size() - 1);
+        return dates.isEmpty() || dates.contains("") ? "" : ", unchanged since " + dates.getLast();
     }
 
     Instant start() {

@@ -108,7 +108,7 @@ final class ZabCompleteProperties {
 
     /** Whether the newest leader is the only one of its epoch, and began with all that was delivered. */
     private static boolean hasAll(List<Primary> primaries, Ghost<Transaction> log) {
-        Primary newest = primaries.get(primaries.size() - 1);
+        Primary newest = primaries.getLast();
         return primaries.stream().filter(e -> e.epoch() == newest.epoch()).count() == 1
                 && IntStream.range(0, log.committed().size())
                         .allMatch(

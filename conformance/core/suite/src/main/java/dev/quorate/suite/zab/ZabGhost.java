@@ -44,7 +44,7 @@ record ZabGhost(List<Transaction> committed, Set<Broadcast> broadcast) {
         if (!broadcasts) {
             return delivered.size() == committed.size() ? this : new ZabGhost(delivered, broadcast);
         }
-        Transaction last = after.history().get(after.history().size() - 1);
+        Transaction last = after.history().getLast();
         return new ZabGhost(delivered, ((PSet<Broadcast>) broadcast).plus(new Broadcast(last, before.lastCommitted())));
     }
 }

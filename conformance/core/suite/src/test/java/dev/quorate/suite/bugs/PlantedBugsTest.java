@@ -77,7 +77,7 @@ public class PlantedBugsTest {
         for (KnownBug bug : BUGS) {
             List<Find> cheap = finds(bug)
                     .filter(find -> CHEAP.contains(find.layer()))
-                    .sorted(Comparator.comparing(find -> CHEAP.indexOf(find.layer())))
+                    .sorted(Comparator.comparingInt(find -> CHEAP.indexOf(find.layer())))
                     .limit(1)
                     .toList();
             chosen.addAll(

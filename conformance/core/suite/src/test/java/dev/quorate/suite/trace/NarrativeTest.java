@@ -40,7 +40,7 @@ class NarrativeTest {
     @Test
     void anEndlessTraceSaysWhereItsLoopStarts() {
         List<String> lines = narrative("raft/endless-split-vote");
-        assertEquals("and so on for ever, from after step 2", lines.get(lines.size() - 1));
+        assertEquals("and so on for ever, from after step 2", lines.getLast());
     }
 
     @Test

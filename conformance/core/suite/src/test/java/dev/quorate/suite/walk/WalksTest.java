@@ -138,7 +138,7 @@ class WalksTest {
     }
 
     private static Value lastNodes(Trace trace) {
-        return trace.states().get(trace.states().size() - 1).values().get("nodes");
+        return trace.states().getLast().values().get("nodes");
     }
 
     @ParameterizedTest

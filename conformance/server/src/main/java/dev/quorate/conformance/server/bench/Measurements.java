@@ -29,7 +29,7 @@ public final class Measurements {
     private boolean hasLostWrite;
 
     void add(Row row, Level level) {
-        levels.computeIfAbsent(row, unused -> new ArrayList<>()).add(level);
+        levels.computeIfAbsent(row, _ -> new ArrayList<>()).add(level);
     }
 
     void addDisk(double forcesOfOne, double forcesOfThree) {

@@ -95,7 +95,7 @@ public final class EtcdWatchesBinding extends MachineBinding {
                         watch(next).deliver(s, limit));
                 if (after <= s.revision() && !events.isEmpty()) {
                     // A limit that ends within the last revision must not cut it.
-                    long last = events.get(events.size() - 1).revision();
+                    long last = events.getLast().revision();
                     int earlier = (int) events.stream()
                             .filter(each -> each.revision() < last)
                             .count();

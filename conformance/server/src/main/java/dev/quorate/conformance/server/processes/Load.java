@@ -154,7 +154,7 @@ public final class Load implements AutoCloseable {
                 due += periodNanos;
                 CompletableFuture<?> recorded = send().whenComplete((answer, error) -> record(start, error));
                 if (!isSteady && !recorded.isDone()) {
-                    CompletableFuture<?> unused = recorded.whenComplete((answer, error) -> run());
+                    CompletableFuture<?> _ = recorded.whenComplete((answer, error) -> run());
                     return;
                 }
             }

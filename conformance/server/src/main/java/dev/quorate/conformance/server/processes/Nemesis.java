@@ -151,7 +151,7 @@ final class Nemesis implements AutoCloseable {
         if (timer.isShutdown()) {
             return;
         }
-        ScheduledFuture<?> unused = timer.schedule(
+        ScheduledFuture<?> _ = timer.schedule(
                 () -> {
                     try {
                         task.run();

@@ -76,11 +76,11 @@ final class ZooKeeperSession implements ClientSession {
         socket = opened;
         seriesTo = -TIMEOUT;
         to.toServer(() -> {
-            var unused = to.life.frontEnd.register(opened);
+            var _ = to.life.frontEnd.register(opened);
             to.life.zookeeper.orElseThrow().accept(opened, Optional.empty());
         });
         to.onClose(() -> {
-            var unused = opened.close();
+            var _ = opened.close();
         });
         send(
                 in -> {

@@ -47,7 +47,7 @@ public final class NumberedOrder {
     public <R, A> void replay(List<PlacedRequest<R, A>> requests, Collection<Long> numbers, Model<R, A> model) {
         SortedMap<Long, List<PlacedRequest<R, A>>> byNumber = new TreeMap<>();
         numbers.forEach(number -> byNumber.put(number, new ArrayList<>()));
-        requests.forEach(request -> byNumber.computeIfAbsent(request.number(), unused -> new ArrayList<>())
+        requests.forEach(request -> byNumber.computeIfAbsent(request.number(), _ -> new ArrayList<>())
                 .add(request));
         byNumber.forEach((number, same) -> {
             Optional<PlacedRequest<R, A>> write =

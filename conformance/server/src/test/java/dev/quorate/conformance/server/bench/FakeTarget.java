@@ -61,7 +61,7 @@ final class FakeTarget implements Target {
         if (latency.isZero()) {
             complete.run();
         } else {
-            var unused = timer.schedule(complete, latency.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = timer.schedule(complete, latency.toMillis(), TimeUnit.MILLISECONDS);
         }
         return answer;
     }

@@ -317,7 +317,7 @@ class ServeCommandTest {
     }
 
     private static Run withClosedOutput(String cluster, String command) {
-        return Run.of(unused -> {
+        return Run.of(_ -> {
             PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
             closed.close();
             System.setOut(closed);

@@ -161,7 +161,7 @@ class HerdProperties {
                 })));
             }
             // Long requests do not fit into the sockets.
-            var unused = sent.await(5, TimeUnit.SECONDS);
+            var _ = sent.await(5, TimeUnit.SECONDS);
             servers.process(0).resume();
             // A real network is slower than the server. So the herd reads only after the server has made a round.
             answers(herd.protocol(), servers);

@@ -129,7 +129,7 @@ class LargeStateTest {
             free.acquire();
             String key = "k" + i;
             String value = value(i, round);
-            CompletableFuture<?> unused = repeated(() -> client.put(key, value)).whenComplete((revision, why) -> {
+            CompletableFuture<?> _ = repeated(() -> client.put(key, value)).whenComplete((revision, why) -> {
                 failure.compareAndSet(null, why);
                 free.release();
             });

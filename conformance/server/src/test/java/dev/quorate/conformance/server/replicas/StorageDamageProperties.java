@@ -138,7 +138,7 @@ class StorageDamageProperties {
 
     private static Path lastSegment(FaultyDisk disk) {
         List<Path> segments = segments(disk);
-        return segments.get(segments.size() - 1);
+        return segments.getLast();
     }
 
     /** Its three records, behind what is before them. */

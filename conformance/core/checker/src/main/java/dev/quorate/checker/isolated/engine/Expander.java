@@ -302,11 +302,11 @@ final class Expander {
         for (long each : fingerprints) {
             Stream<int[]> candidates = path.isEmpty()
                     ? IntStream.range(0, initial.size()).mapToObj(i -> layout.numbers(initial.elementAt(i)))
-                    : successors(path.get(path.size() - 1));
+                    : successors(path.getLast());
             path.add(candidates
                     .filter(state -> layout.fingerprint(state) == each)
                     .filter(state -> Counterexamples.isAllowed(
-                            tool, path.isEmpty() ? null : layout.whole(path.get(path.size() - 1)), layout.whole(state)))
+                            tool, path.isEmpty() ? null : layout.whole(path.getLast()), layout.whole(state)))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException("the engine does not find its own path again")));
         }

@@ -381,13 +381,13 @@ final class Liveness {
             }
             cycle.add(step[0]);
         }
-        if (cycle.get(cycle.size() - 1) != start || cycle.size() == 1) {
-            int last = cycle.get(cycle.size() - 1);
+        if (cycle.getLast() != start || cycle.size() == 1) {
+            int last = cycle.getLast();
             if (!allowed[last].contains(start)) {
                 extend(cycle, component, allowed, node -> allowed[node].contains(start));
             }
         } else {
-            cycle.remove(cycle.size() - 1);
+            cycle.removeLast();
         }
         Deque<Integer> way = new ArrayDeque<>();
         for (int node = reachedFrom.getInt(start); node >= 0; node = reachedFrom.getInt(node)) {
@@ -415,7 +415,7 @@ final class Liveness {
     /** Extends a path to the nearest node that satisfies the condition. */
     private static boolean extend(
             List<Integer> path, IntOpenHashSet component, IntArrayList[] allowed, IntPredicate isWanted) {
-        int start = path.get(path.size() - 1);
+        int start = path.getLast();
         Long2IntOpenHashMap from = new Long2IntOpenHashMap();
         from.put(start, -1);
         Deque<Integer> queue = new ArrayDeque<>(List.of(start));

@@ -367,7 +367,7 @@ final class StateSearch {
         List<int[]> path = pathTo(place.state());
         Stream<Map<String, Value>> last = expanders
                 .get(0)
-                .successors(path.get(path.size() - 1))
+                .successors(path.getLast())
                 .map(layout::values)
                 .filter(after -> Fingerprint.of(after.get("event")) == place.event())
                 .limit(1);

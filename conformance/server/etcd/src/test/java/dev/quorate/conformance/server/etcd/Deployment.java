@@ -102,7 +102,7 @@ final class Deployment {
     private Message grant(LeaseGrantRequest grant) {
         LeaseGrantResponse reply = leases.leaseGrant(grant);
         if (!RandomRequests.LEASES.contains(grant.getID()) || reply.getTTL() < RandomRequests.HOUR_SECONDS) {
-            var unused = leases.leaseRevoke(
+            var _ = leases.leaseRevoke(
                     LeaseRevokeRequest.newBuilder().setID(reply.getID()).build());
         }
         return reply.toBuilder()

@@ -116,7 +116,7 @@ class EtcdctlTest {
 
     @Test
     void commandsPrintWhatTheyPrintWithEtcd() throws IOException, InterruptedException, ExecutionException {
-        Path unused = Cluster.installed("etcdctl");
+        var _ = Cluster.installed("etcdctl");
         FutureTask<List<String>> quorate = new FutureTask<>(() -> run(Product.QUORATE));
         new Thread(quorate).start();
         List<String> expected = run(Product.ETCD);

@@ -92,10 +92,7 @@ final class ObservingWatch implements AutoCloseable {
                     response.getEventsList().stream().map(Conversion::event).toList();
             long revision = response.getHeader().getRevision();
             history.accept(new Reported(watch, System.nanoTime(), revision, events));
-            next = 1
-                    + (events.isEmpty()
-                            ? revision
-                            : events.get(events.size() - 1).revision());
+            next = 1 + (events.isEmpty() ? revision : events.getLast().revision());
         }
     }
 

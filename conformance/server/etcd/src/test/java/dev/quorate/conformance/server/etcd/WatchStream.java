@@ -102,7 +102,7 @@ final class WatchStream implements AutoCloseable {
         List<Event> events = watch.events();
         return watch.end().isPresent()
                 || watch.request().getStartRevision() > expected
-                || (!events.isEmpty() && events.get(events.size() - 1).getKv().getModRevision() >= expected);
+                || (!events.isEmpty() && events.getLast().getKv().getModRevision() >= expected);
     }
 
     /** Asks up to which revision the watches have reported everything. */

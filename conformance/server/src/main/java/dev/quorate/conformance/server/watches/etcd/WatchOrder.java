@@ -29,9 +29,7 @@ final class WatchOrder {
     /** Checks the next message. Returns what is wrong. */
     Optional<String> add(Reported reported) {
         List<Event> events = reported.events();
-        long last = events.isEmpty()
-                ? reported.revision()
-                : events.get(events.size() - 1).revision();
+        long last = events.isEmpty() ? reported.revision() : events.getLast().revision();
         if (!events.isEmpty() && events.get(0).revision() < next) {
             return Optional.of("this watch has already reported everything before revision " + next);
         }

@@ -29,12 +29,12 @@ final class Changes {
 
     void add(long zxid, Change change) {
         if (change.kind() != Kind.CHILDREN_CHANGED) {
-            transactions.computeIfAbsent(zxid, unused -> new ArrayList<>()).add(change);
+            transactions.computeIfAbsent(zxid, _ -> new ArrayList<>()).add(change);
         }
         for (Watches.Type type : TYPES) {
             if (type.reports(change.kind())) {
-                changes.computeIfAbsent(new Watch(change.path(), type), unused -> new TreeMap<>())
-                        .computeIfAbsent(zxid, unused -> new ArrayList<>())
+                changes.computeIfAbsent(new Watch(change.path(), type), _ -> new TreeMap<>())
+                        .computeIfAbsent(zxid, _ -> new ArrayList<>())
                         .add(change.kind());
             }
         }
@@ -59,7 +59,7 @@ final class Changes {
         return Optional.ofNullable(changes.get(new Watch(path, Watches.Type.DATA)))
                 .map(all -> all.floorEntry(zxid))
                 .map(Map.Entry::getValue)
-                .filter(last -> last.get(last.size() - 1) == Kind.DELETED)
+                .filter(last -> last.getLast() == Kind.DELETED)
                 .isPresent();
     }
 }

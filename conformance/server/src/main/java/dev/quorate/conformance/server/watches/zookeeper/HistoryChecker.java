@@ -34,7 +34,7 @@ public final class HistoryChecker {
         Map<Long, SessionOrder> sessions = new HashMap<>();
         for (int i = 0; i < history.size(); i++) {
             Observation observation = history.get(i);
-            sessions.computeIfAbsent(observation.session(), unused -> new SessionOrder(changes, order::add))
+            sessions.computeIfAbsent(observation.session(), _ -> new SessionOrder(changes, order::add))
                     .add(i + 1, observation);
         }
         return order.problems();

@@ -123,12 +123,12 @@ final class SessionOrder {
         Pending added = new Pending(watch, absent, changes.next(watch, zxid));
         Optional.ofNullable(pending.get(watch)).ifPresent(this::remove);
         pending.put(watch, added);
-        added.change().ifPresent(unused -> due.add(added));
+        added.change().ifPresent(_ -> due.add(added));
     }
 
     private void remove(Pending one) {
         pending.remove(one.watch());
-        one.change().ifPresent(unused -> due.remove(one));
+        one.change().ifPresent(_ -> due.remove(one));
     }
 
     private void add(int line, Notified event) {

@@ -31,7 +31,7 @@ class SilentWatchesTest {
     @BeforeEach
     void read() throws IOException {
         history = new ArrayList<>(Observation.FILE.read(Path.of("src/test/resources/etcd-cut-off.jsonl")));
-        last = (Replied) history.get(history.size() - 1);
+        last = (Replied) history.getLast();
     }
 
     private void assertSilent(Integer... watches) {

@@ -109,7 +109,7 @@ final class ObservingClient implements AutoCloseable {
                         null);
             case Request.Sync _ ->
                 zookeeper.sync("/", (code, path, context) -> reply.arrived(code, Answer.Checked::new), null);
-            case Request.Write write -> write(write.operation(), reply);
+            default -> write(((Request.Write) request).operation(), reply);
         }
         return reply.answer.join();
     }
