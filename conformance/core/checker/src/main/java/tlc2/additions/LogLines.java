@@ -65,6 +65,7 @@ public final class LogLines {
     }
 
     /** Called with the value of each expression. */
+    @SuppressWarnings("ReferenceEquality")
     public static Value evaluated(
             Value value, Tool tool, SemanticNode expression, Context context, TLCState now, int control) {
         if (LINES.isEmpty() || now == state) {

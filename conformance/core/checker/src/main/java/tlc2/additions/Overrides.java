@@ -127,6 +127,7 @@ public final class Overrides {
 
     private record Replacement(OpDefNode definition, Value meaning) {}
 
+    @SuppressWarnings("ReferenceEquality")
     private void install(Defns names, List<String> communityOperators) {
         COMMUNITY_BODIES.clear();
         for (String operator : communityOperators) {

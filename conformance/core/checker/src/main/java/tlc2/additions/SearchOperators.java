@@ -46,6 +46,7 @@ public final class SearchOperators {
 
     /** TLC's own TLCGet, with more keys. TLC prescribes the parameters. */
     @Replaces(operator = "TLC!TLCGet", isConstant = false)
+    @SuppressWarnings("ReferenceEquality")
     public static Value tlcGet(
             Tool tool,
             ExprOrOpArgNode[] arguments,
@@ -90,6 +91,7 @@ public final class SearchOperators {
         return copy;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isExplored(TLCState state) {
         return state.uid == COPY_OF_EXPLORED || state == IdThread.getCurrentState();
     }

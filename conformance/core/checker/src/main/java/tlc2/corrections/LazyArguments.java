@@ -47,6 +47,7 @@ public final class LazyArguments {
         final transient TLCState now;
         final transient TLCState next;
 
+        @SuppressWarnings("ReferenceEquality")
         Remembered(LazyValue lazy, Value value, TLCState now, TLCState next) {
             super(lazy.expr, lazy.con, lazy.getCostModel());
             setValue(value);
@@ -87,6 +88,7 @@ public final class LazyArguments {
     }
 
     /** Replaces {@code LazyValue.setValue}. */
+    @SuppressWarnings("ReferenceEquality")
     public static void remember(LazyValue lazy, Value value, Tool tool, TLCState now, TLCState next) {
         if (SharedValues.isConstant(lazy)) {
             lazy.setValue(SharedValues.constant(value));
@@ -151,6 +153,7 @@ public final class LazyArguments {
     }
 
     /** TLC assigns the variables of a {@code TLCStateMut} in place while it looks for states. */
+    @SuppressWarnings("ReferenceEquality")
     private static TLCState snapshot(TLCState state) {
         return state instanceof TLCStateMut && state != TLCState.Empty ? state.copy() : state;
     }
@@ -159,6 +162,7 @@ public final class LazyArguments {
      * Whether each variable with a value in one state has that value in another. Values are compared by identity, which
      * is fast and does not look at hidden values.
      */
+    @SuppressWarnings("ReferenceEquality")
     static boolean isPartOf(TLCState part, TLCState whole) {
         if (part == whole || part == TLCState.Empty) {
             return true;

@@ -147,6 +147,7 @@ final class Examination {
      * Shrinks for the harm alone. If the breach then disappears, another bug was the reason. If the time runs out, that
      * stays open, and the result says so.
      */
+    @SuppressWarnings("ReferenceEquality")
     private Optional<Harm> blame(Noted noted, JudgedRun run) {
         if (!isHarmful(noted, run)) {
             return Optional.empty();

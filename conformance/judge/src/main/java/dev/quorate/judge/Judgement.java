@@ -146,6 +146,7 @@ public record Judgement(
         return format("%-10s%s", label, text.replace("\n", "\n" + " ".repeat(10)));
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private static String format(String pattern, Object... values) {
         return String.format(Locale.ROOT, pattern, values);
     }

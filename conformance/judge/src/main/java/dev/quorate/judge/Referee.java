@@ -125,6 +125,7 @@ final class Referee {
     }
 
     /** Keeps the first breach of each rule. A lost write says more than that replicas diverge. */
+    @SuppressWarnings("ReferenceEquality")
     void note(Breach breach, String trigger) {
         boolean isHarm = breach.rule().kind() == Rule.Kind.HARM;
         if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule())) {

@@ -44,6 +44,7 @@ class ProgramTest {
 
     /** A program that starts its nodes, and then runs a command for each further request, whose number is $id. */
     private static String[] shell(String command) {
+        @SuppressWarnings("InlineFormatString")
         String script = """
                 read -r line; echo '%s'; id=1
                 while read -r line; do

@@ -92,7 +92,11 @@ class RefereeTest {
     }
 
     @Test
-    void aLeaderAndOneFollowerCommit() {
+    void aLeaderAndOneFollowerMayCommit() {
+        aLeaderAndOneFollowerCommit();
+    }
+
+    private void aLeaderAndOneFollowerCommit() {
         n1LeadsWith(A);
         acknowledges(2, 1, A);
         saw(1, new Fact.Applied(1, "c1"));

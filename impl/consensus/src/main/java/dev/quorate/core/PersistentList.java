@@ -74,6 +74,7 @@ public final class PersistentList<T> extends AbstractList<T> implements RandomAc
     }
 
     /** The number of first elements that both lists keep in the same place in memory. They may have more in common. */
+    @SuppressWarnings("ReferenceEquality")
     public int shared(PersistentList<T> other) {
         int most = skipped == other.skipped ? Math.min(blocks.size(), other.blocks.size()) : 0;
         int same = 0;

@@ -23,7 +23,7 @@ class PersistentListProperties {
      * @param part the position in the list, as a fraction of its length
      * @param amount the number of new elements
      */
-    private record Change(int what, double part, int amount) {}
+    record Change(int what, double part, int amount) {}
 
     @Provide
     Arbitrary<List<Change>> changes() {

@@ -49,6 +49,7 @@ public final class Transaction {
      * Why an operation is impossible. Like etcd, looks at all puts before it looks at ranges, and in a transaction at a
      * put's key before its lease.
      */
+    @SuppressWarnings("ReferenceEquality")
     private Optional<ErrorCode> error(Operation operation) {
         List<Operation> parts = parts(operation).toList();
         Stream<ErrorCode> puts = parts.stream()

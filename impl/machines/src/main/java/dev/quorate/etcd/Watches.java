@@ -113,7 +113,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
             of(event.key()).forEach(id -> add(events, id, event));
             concerned.forEach(id -> add(events, id, event));
         }
-        return events;
+        return Collections.unmodifiableMap(events);
     }
 
     /** The watches of ranges that must look at these events. A deletion of many keys must not cost each other watch a pass. */

@@ -36,6 +36,7 @@ public final class ActionComposition {
     }
 
     /** Replaces TLC's search for the steps of an operator's application. */
+    @SuppressWarnings("ReferenceEquality")
     public static TLCState getNextStates(
             Tool tool,
             Action action,

@@ -24,6 +24,7 @@ final class FunctionOperators {
         return arguments[1] instanceof HiddenFunction right ? merged(right, arguments[0], (own, other) -> other) : null;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static Value ofBags(String operator, Value[] arguments) {
         HiddenFunction hidden = null;
         Value other = null;

@@ -94,6 +94,7 @@ public final class HiddenFunction extends HiddenCollection {
     }
 
     /** An argument of an operator may be evaluated twice, so the two need not be the same object. */
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(HiddenFunction function, Object other) {
         return other instanceof HiddenFunction second
                 && second.part == function.part

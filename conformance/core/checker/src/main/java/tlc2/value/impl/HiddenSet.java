@@ -63,6 +63,7 @@ public final class HiddenSet extends HiddenCollection implements Reducible {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public Value cup(Value other) {
         return other == this ? this : with(other, true);
     }

@@ -61,6 +61,7 @@ final class EdnEvents {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Object value(int line) throws IOException {
         try {
             Object value = parser.nextValue(text);

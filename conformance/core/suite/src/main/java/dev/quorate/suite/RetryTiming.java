@@ -26,6 +26,7 @@ public record RetryTiming<S, E, P>(Function<S, P> phase, Set<P> idle, Function<N
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void stepped(S before, E event, S after, Timers timers) {
         if (idle.contains(phase.apply(after))) {
             timers.stop(0);

@@ -70,6 +70,7 @@ record Expander(
             return new Scope(inner, value, this);
         }
 
+        @SuppressWarnings("ReferenceEquality")
         Optional<Meaning> find(Object wanted) {
             return outer == null ? Optional.empty() : name == wanted ? Optional.of(meaning) : outer.find(wanted);
         }

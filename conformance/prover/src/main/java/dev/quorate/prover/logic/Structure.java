@@ -3,6 +3,7 @@ package dev.quorate.prover.logic;
 import dev.quorate.checker.value.Value;
 import java.io.Serial;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -135,7 +136,7 @@ public final class Structure {
                     subsets.add(Value.set(more));
                 }
             }
-            return subsets;
+            return Collections.unmodifiableList(subsets);
         }
         return carrier.isEmpty()
                 ? List.of(Value.model("nothing"))

@@ -257,6 +257,7 @@ public final class Term {
     }
 
     /** Whether two terms are plainly equal where this formula holds, as f(a) and f(b) are where a = b. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean equates(Term one, Term other) {
         if (one.equals(other)) {
             return true;
@@ -323,6 +324,7 @@ public final class Term {
     }
 
     /** Whether a variable occurs in this term, or is bound in it. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean contains(Term variable) {
         for (Term operand : operands) {
             if (operand.contains(variable)) {

@@ -83,6 +83,7 @@ public sealed interface Symbolic
     }
 
     /** TLA+ does not say whether values of different kinds are equal, so such a comparison is refused. */
+    @SuppressWarnings("ReferenceEquality")
     default Term isEqualTo(Symbolic other) {
         if (this == other || this == Undefined.VALUE || other == Undefined.VALUE || isSame(Term.TRUE, this, other)) {
             return Term.TRUE;
@@ -112,6 +113,7 @@ public sealed interface Symbolic
     }
 
     /** IF. A branch that cannot be taken is not evaluated, since it may not fit the other. */
+    @SuppressWarnings("ReferenceEquality")
     static Symbolic select(Term condition, Supplier<Symbolic> then, Supplier<Symbolic> otherwise) {
         if (condition.isLiteral()) {
             return condition.isTrue() ? then.get() : otherwise.get();
@@ -139,6 +141,7 @@ public sealed interface Symbolic
     }
 
     /** Whether two values are the same part of the state wherever a condition holds. */
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(Term condition, Symbolic one, Symbolic other) {
         Origin first = one.origin();
         Origin second = other.origin();

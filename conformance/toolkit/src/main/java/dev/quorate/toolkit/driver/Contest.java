@@ -217,7 +217,7 @@ final class Contest {
         List<List<Event>> orders = new ArrayList<>();
         orders(rest(one), other).forEach(order -> orders.add(before(one.get(0), order)));
         orders(one, rest(other)).forEach(order -> orders.add(before(other.get(0), order)));
-        return orders;
+        return Collections.unmodifiableList(orders);
     }
 
     private static List<Event> rest(List<Event> events) {

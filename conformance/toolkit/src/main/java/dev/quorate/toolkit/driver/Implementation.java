@@ -17,6 +17,7 @@ import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -242,7 +243,7 @@ final class Implementation {
                     named.subList(0, i)
                             .forEach(outer -> byParts.add(outer.action().name()));
                 }
-                return matches;
+                return Collections.unmodifiableList(matches);
             } else if (!isEnabled && hasAction(call.action().simpleName())) {
                 break;
             }

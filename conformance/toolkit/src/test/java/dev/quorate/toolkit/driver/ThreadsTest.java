@@ -70,7 +70,7 @@ class ThreadsTest {
 
         synchronized void take() {
             if (!items.isEmpty()) {
-                items.remove(0);
+                items.removeFirst();
             }
         }
 

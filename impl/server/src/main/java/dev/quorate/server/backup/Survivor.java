@@ -196,6 +196,7 @@ public final class Survivor {
         say("may be lost: writes that the other servers acknowledged without this one");
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private void say(String format, Object... arguments) {
         report.accept(String.format(Locale.ROOT, format, arguments));
     }

@@ -32,7 +32,7 @@ final class ClientCommand {
     @Mixin
     private ClientOptions options;
 
-    private enum Consistency {
+    enum Consistency {
         L,
         S
     }

@@ -82,6 +82,7 @@ public final class ServerCommands {
         return UNDECIDED;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     static void say(String format, Object... arguments) {
         System.out.println(String.format(Locale.ROOT, format, arguments));
     }

@@ -18,6 +18,7 @@ final class ConflatingQueue<T> {
         this.receiver = receiver;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void add(T value) {
         AtomicReference<T> holder = last;
         if (holder.getAndSet(value) == null) {

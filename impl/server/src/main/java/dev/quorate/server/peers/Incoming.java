@@ -53,12 +53,14 @@ final class Incoming {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     synchronized void deliver(Channel channel, byte[] payload) {
         if (channel == current) {
             handler.received(peer, payload);
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     synchronized void gone(Channel channel) {
         if (channel == current) {
             current = null;

@@ -4,6 +4,7 @@ import dev.quorate.zookeeper.ErrorCode;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.ErrorResponse;
@@ -36,6 +37,6 @@ final class Multi {
         List<Record> part = new ArrayList<>();
         part.add(new MultiHeader(code.number, false, ErrorCode.OK.number()));
         part.addAll(body.records());
-        return part;
+        return Collections.unmodifiableList(part);
     }
 }

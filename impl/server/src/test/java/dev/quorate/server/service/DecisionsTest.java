@@ -27,7 +27,7 @@ class DecisionsTest {
     private static final long SESSION = 2;
 
     /** A state machine in which the first keeper has taken over, and a session is open. */
-    private static final class Log<S> {
+    static final class Log<S> {
         private final ClientMachine<?, ?, S> machine;
         private final Command close;
         private final Command[] again;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs Maven and PIT in a clone that has only one class. In ours, they would replace classes that other tests use. */
 @Tag("full")
 class TestedCodeTest {
+    @SuppressWarnings("InlineFormatString")
     private static final String MODULE = """
             <project>
               <modelVersion>4.0.0</modelVersion>

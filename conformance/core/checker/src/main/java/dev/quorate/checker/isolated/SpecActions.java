@@ -3,6 +3,7 @@ package dev.quorate.checker.isolated;
 import dev.quorate.checker.model.BadInputException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -183,6 +184,7 @@ public final class SpecActions {
     }
 
     /** Splits a branch. In the empty state, it stops at the first choice that depends on the state. */
+    @SuppressWarnings("ReferenceEquality")
     private List<Branch> split(
             Branch branch, TLCState state, Consumer<List<Call>> entered, Consumer<List<Call>> skipped) {
         if (!leadsToAction(branch.formula, branch.isInAction())) {
@@ -204,7 +206,7 @@ public final class SpecActions {
                 }
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Finds the calls in a branch that TLC does not reach in this state. */

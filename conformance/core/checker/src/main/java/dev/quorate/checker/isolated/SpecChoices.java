@@ -126,6 +126,7 @@ public final class SpecChoices {
         return hasStep() ? Set.of() : NO_CHOICE;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean hasStep() {
         return to != TLCState.Empty;
     }

@@ -149,6 +149,7 @@ public final class TlcMaker {
      *
      * @param known a value that is already converted; parts that both share are not checked again
      */
+    @SuppressWarnings("ReferenceEquality")
     public static Object whole(Object value, Object known) {
         if (value == known
                 || value instanceof IntValue
@@ -185,6 +186,7 @@ public final class TlcMaker {
         return set == null ? value : whole(set, known);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static Object whole(FcnRcdValue function, Object known) {
         function.normalize();
         Object[] keys = TlcValues.keys(function);
@@ -214,6 +216,7 @@ public final class TlcMaker {
         return true;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static tlc2.value.impl.Value[] whole(tlc2.value.impl.Value[] values, tlc2.value.impl.Value[] known) {
         tlc2.value.impl.Value[] copy = values;
         for (int i = 0; i < values.length; i++) {
@@ -227,6 +230,7 @@ public final class TlcMaker {
     }
 
     /** Whether two values are equal in TLA+. Parts that both share are not compared. */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean same(Object one, Object other) {
         if (one == other) {
             return true;

@@ -2,6 +2,7 @@ package dev.quorate.checker.model;
 
 import dev.quorate.checker.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,6 @@ public record Renaming(List<Map<Value, Value>> others) {
                 permutations.add(permutation);
             }
         }
-        return permutations;
+        return Collections.unmodifiableList(permutations);
     }
 }

@@ -269,7 +269,7 @@ final class TlcErrors {
         printed.stream()
                 .filter(error -> error.code != NESTED_EXPRESSIONS)
                 .forEach(error -> placesIn(error.text).forEach(places::add));
-        return places;
+        return Collections.unmodifiableList(places);
     }
 
     /** The heading and the text of the state in which the first error happens. TLC's trace may end before it. */

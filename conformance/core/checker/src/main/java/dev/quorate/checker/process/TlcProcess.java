@@ -242,6 +242,7 @@ public final class TlcProcess {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);

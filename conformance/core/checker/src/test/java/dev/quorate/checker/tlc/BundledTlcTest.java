@@ -333,6 +333,7 @@ Next == x' = x /\\ (Both(y', z', RandomElement(1..x')) \\/ With(RandomElement) \
             Files.writeString(
                     folder.resolve("Part.tla"),
                     "---- MODULE Part ----\nEXTENDS Naturals  VARIABLE c  Spec == c < 2 /\\ [][c' = c + 1]_c\n====");
+            @SuppressWarnings("InlineFormatString")
             String spec = """
         EXTENDS Naturals  VARIABLE x  Next == x' = x + 1  Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)
         Counter(v) == INSTANCE Part WITH c <- v  Rises(v) == [][v' > v]_v  Also(P) == P /\\ <>(x = 1)
@@ -373,6 +374,7 @@ Next == x' = x /\\ (Both(y', z', RandomElement(1..x')) \\/ With(RandomElement) \
             Files.writeString(folder.resolve("Shared.tla"), "---- MODULE Shared ----\nCONSTANT K\n====");
             Files.writeString(
                     folder.resolve("Part.tla"), "---- MODULE Part ----\nEXTENDS Shared  Use(F(_)) == F(K)\n====");
+            @SuppressWarnings("InlineFormatString")
             String spec = """
                     EXTENDS Shared  VARIABLE x  Init == x = 0  Next == x' = x
                     I == INSTANCE Part WITH K <- 7  Via(F(_)) == I!Use(F)  Inv == x = 0 /\\ %s""";
@@ -474,6 +476,7 @@ Moves == msgs' # msgs \\/ Long(1)  Grows == [][Moves]_msgs
         }
 
         private void assertStates(int distinct, String initial, String next) throws IOException {
+            @SuppressWarnings("InlineFormatString")
             String spec = """
                     EXTENDS Integers
                     VARIABLES x, y

@@ -13,6 +13,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +91,7 @@ public abstract class Binding<S, E, M> {
         }
         Map<String, Class<?>> kinds = new LinkedHashMap<>();
         Jdk.permitted(type).forEach(kind -> kinds.putAll(kinds(kind)));
-        return kinds;
+        return Collections.unmodifiableMap(kinds);
     }
 
     /**

@@ -108,6 +108,7 @@ public record LogView<S, T>(
     }
 
     /** Whether a node receives a message because of which it gives up its last entry. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean isTruncated(S before, Object event, S after) {
         long last = lastIndex(before);
         return Binding.isReceipt(event)
@@ -274,6 +275,7 @@ public record LogView<S, T>(
     }
 
     /** The index up to which a node still has the entries that it had, or has compacted them. */
+    @SuppressWarnings("ReferenceEquality")
     public long agreement(S before, S after) {
         if (entries.apply(before) == entries.apply(after)) {
             return lastIndex(before);

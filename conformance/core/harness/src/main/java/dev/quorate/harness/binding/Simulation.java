@@ -203,6 +203,7 @@ public record Simulation<S, E, G>(
     }
 
     /** The name of a property that a step violates. */
+    @SuppressWarnings("ReferenceEquality")
     Optional<String> broken(ClusterStep<S, E, G> step) {
         boolean replaces = replacement.isOne.test(step.event());
         boolean changes = step.after() != step.before() || step.changesGhost();

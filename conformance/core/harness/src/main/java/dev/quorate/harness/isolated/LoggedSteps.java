@@ -114,6 +114,7 @@ final class LoggedSteps implements TraceSource {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public synchronized Object nodes(int wanted, Object old) {
         goTo(wanted);
         if (before != old) {

@@ -138,6 +138,7 @@ public final class LogLines<S, E, M> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void appendComponents(List<Codec.Component> parts, Object before, Object after) {
         line.append('{');
         int start = line.length();
@@ -189,6 +190,7 @@ public final class LogLines<S, E, M> {
                 .anyMatch(part -> part.codec().elements().isPresent());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static int commonPrefix(List<?> one, List<?> other) {
         Iterator<?> ones = one.iterator();
         Iterator<?> others = other.iterator();

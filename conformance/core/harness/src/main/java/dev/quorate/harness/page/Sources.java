@@ -12,6 +12,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,7 +115,7 @@ public final class Sources {
                 actions.put(name, new Action(operator.map(Operator::comment).orElse(""), texts));
             }
         }
-        return actions;
+        return Collections.unmodifiableMap(actions);
     }
 
     private static Set<String> subclasses(Class<?> type) {

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,6 @@ public record PlayedLog<S, E, M>(
                 .skip(1)
                 .filter(line -> !line.startsWith("trace"))
                 .forEach(line -> problem.add("  " + line));
-        return problem;
+        return Collections.unmodifiableList(problem);
     }
 }

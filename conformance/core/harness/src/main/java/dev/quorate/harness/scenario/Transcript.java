@@ -6,6 +6,7 @@ import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.scenario.Notation.Field;
 import dev.quorate.harness.scenario.PlayedCluster.Taken;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +92,7 @@ final class Transcript<S, M> {
             deeds.add(received + ": " + (changes.isEmpty() ? "no change" : changes));
         }
         deeds.addAll(notable);
-        return deeds;
+        return Collections.unmodifiableList(deeds);
     }
 
     /** The parts of a step that a reader needs even if the step itself is not shown. */

@@ -29,6 +29,7 @@ import dev.quorate.harness.binding.WorldCodec;
 import dev.quorate.harness.time.NodeTimers;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -315,7 +316,7 @@ final class SimulationRun<S, E, M, G> implements Frontend.Host<S, E> {
                 own.put(name(i), clocks[node][i]);
             }
         }
-        return own;
+        return Collections.unmodifiableMap(own);
     }
 
     // Violations.

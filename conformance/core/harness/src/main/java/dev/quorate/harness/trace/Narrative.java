@@ -195,7 +195,7 @@ public final class Narrative {
                     .forEach(sent::add);
         }
         sent.sort(Comparator.comparing(Value::toString));
-        return sent;
+        return Collections.unmodifiableList(sent);
     }
 
     static Map<Value, Value> mappings(Value value) {

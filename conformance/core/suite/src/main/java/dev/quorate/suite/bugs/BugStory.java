@@ -86,6 +86,7 @@ public final class BugStory {
         return lines;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private void line(String format, Object... arguments) {
         String line = String.format(Locale.ROOT, format, arguments).stripTrailing();
         lines.add(line.length() > WIDTH ? line.substring(0, WIDTH - 1) + "…" : line);

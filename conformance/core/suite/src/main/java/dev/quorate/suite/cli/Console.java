@@ -32,6 +32,7 @@ public final class Console {
         this.out = out;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     public synchronized void line(String format, Object... arguments) {
         clear();
         out.println(arguments.length == 0 ? format : String.format(Locale.ROOT, format, arguments));

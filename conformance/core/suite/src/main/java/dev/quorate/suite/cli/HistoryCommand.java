@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -302,7 +303,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
             if (files.isEmpty()) {
                 throw new BadInputException(path + ": this folder contains no files");
             }
-            return files;
+            return Collections.unmodifiableList(files);
         } catch (IOException e) {
             throw new BadInputException(path + ": cannot list this folder: " + e.getMessage(), e);
         }

@@ -126,6 +126,7 @@ final class MultiPaxosCompleteProperties {
     }
 
     /** The slots in which a log has changed, without those that are compacted now. */
+    @SuppressWarnings("ReferenceEquality")
     private static LongStream changed(Node before, Node after) {
         if (before.log() == after.log()) {
             return LongStream.empty();

@@ -75,6 +75,7 @@ final class MultiPaxosProperties {
     }
 
     /** The slots in which a node has accepted another proposal than before. */
+    @SuppressWarnings("ReferenceEquality")
     private static Set<Integer> changed(Node before, Node after) {
         Set<Integer> slots = new HashSet<>();
         if (before.accepted() != after.accepted()) {

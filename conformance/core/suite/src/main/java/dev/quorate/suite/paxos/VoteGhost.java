@@ -38,6 +38,7 @@ public record VoteGhost(PSet<Command> asked, PSet<Vote> allVotes) {
      * @param ballot the ballot of its latest vote
      * @param value the value of its latest vote
      */
+    @SuppressWarnings("ReferenceEquality")
     public VoteGhost after(NodeId n, Optional<Command> request, int ballot, Optional<Command> value) {
         PSet<Command> requests = request.map(asked::plus).orElse(asked);
         PSet<Vote> votes = value.map(v -> allVotes.plus(Vote.of(n, ballot, v))).orElse(allVotes);

@@ -61,6 +61,7 @@ final class RaftCompleteProperties {
     }
 
     /** A leader does not forget what a follower holds, unless the follower refuses what comes next. */
+    @SuppressWarnings("ReferenceEquality")
     static boolean matchIndexMonotonic(Node before, Event event, Node after) {
         Map<NodeId, Long> now = after.leading().matchIndex();
         boolean isRefusal = event instanceof Event.Receive receive

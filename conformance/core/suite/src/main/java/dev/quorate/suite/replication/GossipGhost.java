@@ -22,6 +22,7 @@ record GossipGhost(PMap<Version, PSet<Version>> pasts) {
     static final GossipGhost INITIAL = new GossipGhost(HashTreePMap.empty());
 
     /** The spec's Record: a new version in a copy has replaced the previous copy. */
+    @SuppressWarnings("ReferenceEquality")
     GossipGhost after(Set<Version> before, Set<Version> after) {
         PMap<Version, PSet<Version>> grown = pasts;
         for (Version v : after) {
@@ -33,6 +34,7 @@ record GossipGhost(PMap<Version, PSet<Version>> pasts) {
     }
 
     /** The versions of a copy, and all that they have seen. */
+    @SuppressWarnings("ReferenceEquality")
     private PSet<Version> seenBy(Set<Version> copy) {
         PSet<Version> longest = copy.stream()
                 .map(pasts::get)

@@ -130,6 +130,7 @@ public final class TextReport {
         return date.isEmpty() ? "" : ", unchanged since " + date;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private static String format(String format, Object... arguments) {
         return String.format(Locale.ROOT, format, arguments);
     }

@@ -22,6 +22,7 @@ record VoteGhost(PSet<Stand> allVotes, PSet<Stand> allLeaders) {
     static final VoteGhost INITIAL = new VoteGhost(HashTreePSet.empty(), HashTreePSet.empty());
 
     /** The spec's Step: records the vote of server n, and whether it leads. */
+    @SuppressWarnings("ReferenceEquality")
     VoteGhost after(NodeId n, Node s) {
         if (s.vote().isEmpty() || s.state() == State.FOLLOWING) {
             return this;

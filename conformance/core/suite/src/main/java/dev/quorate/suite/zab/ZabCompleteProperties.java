@@ -37,6 +37,7 @@ final class ZabCompleteProperties {
     private ZabCompleteProperties() {}
 
     /** A new snapshot has the state after the delivered transactions. */
+    @SuppressWarnings("ReferenceEquality")
     static boolean snapshotsDelivered(ClusterStep<Node, Event, ZabCompleteGhost> m) {
         Snapshot snapshot = m.after().history().snapshot();
         Ghost<Transaction> log = m.ghost().log();

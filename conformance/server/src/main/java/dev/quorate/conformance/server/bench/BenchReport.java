@@ -162,6 +162,7 @@ public record BenchReport(Measurements measurements, String ours) {
         return Double.isNaN(number) ? "-" : format("%,." + decimals + "f", number);
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private static String format(String format, Object... arguments) {
         return String.format(Locale.ROOT, format, arguments);
     }

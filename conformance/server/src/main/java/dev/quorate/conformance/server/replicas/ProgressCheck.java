@@ -266,7 +266,8 @@ final class ProgressCheck {
         List<Integer> chosen = new ArrayList<>();
         while (chosen.size() < (all.size() - 1) / 2) {
             int leader = left.indexOf(cluster.leader().orElse(-1));
-            chosen.add(left.remove(leader >= 0 && random.nextBoolean() ? leader : random.nextInt(left.size())));
+            int at = leader >= 0 && random.nextBoolean() ? leader : random.nextInt(left.size());
+            chosen.add(left.remove(/* index */ at));
         }
         return chosen;
     }

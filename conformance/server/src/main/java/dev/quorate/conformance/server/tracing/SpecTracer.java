@@ -9,6 +9,7 @@ import dev.quorate.server.UsageException;
 import dev.quorate.server.replica.ProtocolAdapter;
 import dev.quorate.server.replica.Tracer;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,7 +130,7 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
         Map<NodeId, Long> clock = new HashMap<>();
         logs.forEach((spec, log) ->
                 log.clock().forEach((node, count) -> clock.put(new NodeId(spec + SEPARATOR + node), count)));
-        return clock;
+        return Collections.unmodifiableMap(clock);
     }
 
     @SuppressWarnings("unchecked") // Only messages of this spec are written to its log.

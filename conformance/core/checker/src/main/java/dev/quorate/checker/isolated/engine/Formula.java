@@ -110,6 +110,7 @@ final class Formula {
          *
          * @param changes the bits of the cells that the step changes
          */
+        @SuppressWarnings("ReferenceEquality")
         boolean holds(int[] before, int[] after, long changes) {
             if (idleIn != before) {
                 idleIn = before;

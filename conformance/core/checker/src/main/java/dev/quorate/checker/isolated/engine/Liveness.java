@@ -406,7 +406,7 @@ final class Liveness {
     private static List<Integer> withoutStuttering(List<Integer> path, int loop) {
         for (int i = path.size() - 1; i > loop; i--) {
             if (path.get(i).equals(path.get(i - 1))) {
-                path.remove(i);
+                path.remove(/* index */ i);
             }
         }
         return path;

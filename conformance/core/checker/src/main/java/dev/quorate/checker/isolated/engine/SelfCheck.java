@@ -166,6 +166,7 @@ final class SelfCheck {
      * @param known the engine's result
      * @param byTlc evaluates it on the whole states
      */
+    @SuppressWarnings("ReferenceEquality")
     void compare(Object what, Object known, int[] before, int[] after, BiFunction<TLCState, TLCState, Object> byTlc) {
         long begin = System.nanoTime();
         TLCState from = layout.whole(before);
