@@ -63,14 +63,14 @@
     <zookeeper.version>3.10.0</zookeeper.version>
     <!--
       Most tests are short: the optimizing compiler costs them more than it saves. Without it, the JVM would keep too
-      little room for compiled code. checks.jvm of the launcher explains the options for memory. Netty encrypts
-      each key of TLS in a store that never leaves the heap, and one round is enough for that.
+      little room for compiled code. checks.jvm of the launcher explains the options for memory, server.jvm the last one.
+      Netty encrypts each key of TLS in a store that never leaves the heap, and one round is enough for that.
     -->
     <surefire.jvm>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
       -XX:NewRatio=1 -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=256m
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
-      -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dquorate.shortRuns=true
+      -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dquorate.shortRuns=true --sun-misc-unsafe-memory-access=allow
     </surefire.jvm>
     <!--
       A library that a release publishes sets internal and module.name. It may set javadoc.files to the source files
@@ -607,7 +607,7 @@
         <javascript.phase>process-classes</javascript.phase>
         <bundle.phase>package</bundle.phase>
         <!-- These tests compute for minutes, so the optimizing compiler is worth its time. -->
-        <surefire.jvm>-XX:+UseSerialGC</surefire.jvm>
+        <surefire.jvm>-XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow</surefire.jvm>
       </properties>
     </profile>
     <profile>
@@ -621,7 +621,7 @@
         <quorate.tier>-Psoak</quorate.tier>
         <javascript.phase>process-classes</javascript.phase>
         <bundle.phase>package</bundle.phase>
-        <surefire.jvm>-XX:+UseSerialGC</surefire.jvm>
+        <surefire.jvm>-XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow</surefire.jvm>
       </properties>
     </profile>
     <profile>

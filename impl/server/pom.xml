@@ -168,7 +168,7 @@
             <configuration>
               <groups>races &amp; (${surefire.groups})</groups>
               <reuseForks>false</reuseForks>
-              <!-- Lincheck attaches its agent to the JVM that it runs in; newer JDKs ask for leave. -->
+              <!-- Lincheck attaches its agent to the JVM that it runs in; the JDK asks for leave. -->
               <argLine>${surefire.jvm} -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading</argLine>
             </configuration>
           </execution>

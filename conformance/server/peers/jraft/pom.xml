@@ -11,8 +11,9 @@
   <name>Quorate peers: sofa-jraft</name>
 
   <properties>
-    <!-- That of sofa-bolt, in place of ours. -->
+    <!-- Those of sofa-bolt and sofa-jraft, in place of ours. -->
     <netty.version>4.1.42.Final</netty.version>
+    <protobuf.version>3.25.5</protobuf.version>
   </properties>
 
   <dependencies>

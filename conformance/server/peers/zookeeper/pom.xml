@@ -12,14 +12,14 @@
 
   <properties>
     <!-- That of ZooKeeper, in place of ours. -->
-    <netty.version>4.1.130.Final</netty.version>
+    <netty.version>4.1.138.Final</netty.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.9.5</version>
+      <version>${zookeeper.version}</version>
     </dependency>
     <dependency>
       <!-- ZooKeeper's distribution has these two; its library leaves them to who runs a server. -->

@@ -81,7 +81,7 @@ final class HttpPages implements AutoCloseable {
             exchange.getResponseHeaders().set("Content-Security-Policy", POLICY);
             exchange.sendResponseHeaders(page.status(), bytes.length);
             exchange.getResponseBody().write(bytes);
-            // To close the exchange hides an error, and a newer JDK then counts the connection for ever.
+            // To close the exchange hides an error, and the JDK then counts the connection for ever.
             exchange.getResponseBody().flush();
         }
     }

@@ -43,7 +43,7 @@ record JsonMessages(MethodDescriptor method) {
     /** The messages of a body are served in one step, while all other clients wait. */
     private static final int MAX_MESSAGES = 1_000;
 
-    /** The parser computes all digits of a number before it looks at the range. For these, that can take hours. */
+    /** No field can hold these. A parser that computes all digits before it looks at the range may take hours. */
     private static final Pattern HUGE = Pattern.compile(".{65}|[eE][+-]?\\p{Nd}{3}", Pattern.DOTALL);
 
     private static final JsonFormat.Printer PRINTER =

@@ -87,10 +87,7 @@ public final class FileDisk implements Disk {
         for (Path at = folder.toAbsolutePath(); at != null && !Files.exists(at); at = at.getParent()) {
             made.add(at);
         }
-        // Older JDKs refuse a link to a folder (JDK-8294193).
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder, permissions(folder, "rwx------"));
-        }
+        Files.createDirectories(folder, permissions(folder, "rwx------"));
         for (Path each : made) {
             forceFolder(requireNonNull(each.getParent()));
         }

@@ -16,6 +16,7 @@ import dev.quorate.harness.scenario.ScenarioFile.Line;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +84,7 @@ final class ScenarioPlayer<S, E, M> {
         story = new Storyline(file.introduction(), cluster::size);
         line = first;
         transcript = new Transcript<>(binding);
-        events = Binding.kinds(binding.eventType());
+        events = new LinkedHashMap<>(Binding.kinds(binding.eventType()));
         events.remove("Receive");
         messages = Binding.kinds(binding.messageType());
     }

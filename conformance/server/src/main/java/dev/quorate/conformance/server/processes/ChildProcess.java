@@ -70,6 +70,8 @@ public final class ChildProcess implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
+        // As in server.jvm. Netty would manage its buffers differently without it.
+        command.add("--sun-misc-unsafe-memory-access=allow");
         command.addAll(List.of("-cp", classPath, mainClass));
         command.addAll(arguments);
         return command;
