@@ -383,6 +383,8 @@ class CheckFolderTest {
             if (step.has("uses")) {
                 assertTrue(step.get("uses").asText().matches("[\\w/-]+@v\\d+\\.\\d+\\.\\d+"), step::toString);
                 step.at("/with").forEach(value -> files.add(value.asText()));
+            } else if (step.get("run").asText().startsWith("quorate/.mvn/mvnw ")) {
+                assertTrue(Files.isExecutable(Path.of("../../../.mvn/mvnw")), step::toString);
             } else {
                 String[] command = step.get("run").asText().split(" ", -1);
                 assertEquals("quorate/quorate", command[0]);
