@@ -7,7 +7,6 @@ import dev.quorate.checker.verdict.Failure;
 import dev.quorate.toolkit.driver.Contest.Made;
 import dev.quorate.toolkit.driver.Divergence.Done;
 import dev.quorate.toolkit.driver.Races.Race;
-import java.io.IOException;
 import java.io.Serial;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -42,7 +41,6 @@ import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.RandomProvider;
 import org.jetbrains.lincheck.datastructures.verifier.Verifier;
-import org.objectweb.asm.ClassReader;
 
 /**
  * Calls the code from two threads at once. {@link Races} chooses the calls, Lincheck lets the threads take turns in
@@ -167,6 +165,10 @@ final class ConcurrentCalls {
     public static final class Shared {
         private final Object instance = current.begin();
 
+        /** Lincheck watches the classes of the objects that it finds here. An argument may have methods, too. */
+        @SuppressWarnings("unused")
+        private final List<Object[]> arguments = current.arguments();
+
         /** Is never called. Lincheck refuses a class without an operation. */
         @Operation
         public void unused() {}
@@ -220,7 +222,6 @@ final class ConcurrentCalls {
             throw new BadInputException("underThreads() would miss races: start this JVM with"
                     + " -Djdk.reflect.useNativeAccessorOnly=true, for example in Surefire's argLine");
         }
-        refuseIfAsmIsTooOld();
         // Otherwise, it warns about each record that it cannot look into.
         System.getProperties().putIfAbsent("lincheck.logLevel", "ERROR");
         // A new JVM warns of Lincheck's agent. If that is its first output, Surefire 3.6 fails, and so does the agent.
@@ -277,18 +278,6 @@ final class ConcurrentCalls {
                             frame.isNativeMethod() && frame.getMethodName().equals("newInstance0"));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    /** Lincheck does not watch a class that ASM cannot read, and so finds no race in it. */
-    private static void refuseIfAsmIsTooOld() {
-        try {
-            new ClassReader(Object.class.getName());
-        } catch (IOException | IllegalArgumentException e) {
-            throw new BadInputException(
-                    "underThreads() would miss races: ASM cannot read the classes of Java %d. Use a newer org.ow2.asm:asm-bom"
-                            .formatted(Runtime.version().feature()),
-                    e);
         }
     }
 
@@ -490,6 +479,12 @@ final class ConcurrentCalls {
         }
         before = List.copyOf(run.events());
         return run.instance();
+    }
+
+    private List<Object[]> arguments() {
+        return Stream.concat(contest.race().one().stream(), contest.race().other().stream())
+                .map(Event::arguments)
+                .toList();
     }
 
     private void abandon() {

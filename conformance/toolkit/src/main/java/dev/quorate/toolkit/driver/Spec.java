@@ -24,6 +24,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 
 /**
  * A TLA+ spec that Java code is compared with. Create it with {@code Quorate.spec}.
@@ -91,6 +94,8 @@ import java.util.stream.Stream;
  * write the code as a pure function and use {@code Quorate.model}.
  */
 public final class Spec {
+    private static final int OUR_RELEASE = 25;
+
     private static final int MOST_STATES = 1_000_000;
 
     /** How much of the model is looked at before random steps begin. It shows which actions need a method. */
@@ -294,7 +299,26 @@ public final class Spec {
         return check(graph -> Start.of(code, graph));
     }
 
+    /**
+     * We patch TLC with ASM. Lincheck uses it too, and would find no race in a class that it cannot read.
+     *
+     * @param release the version of Java whose classes it must read
+     */
+    static void requireAsmFor(int release) {
+        ClassWriter empty = new ClassWriter(0);
+        empty.visit(Opcodes.V17 - 17 + release, 0, "Empty", null, "java/lang/Object", null);
+        try {
+            new ClassReader(empty.toByteArray());
+        } catch (IllegalArgumentException e) {
+            throw new BadInputException(
+                    "the ASM on the class path cannot read classes of Java %d: import a newer org.ow2.asm:asm-bom"
+                            .formatted(release),
+                    e);
+        }
+    }
+
     private Report check(Function<SpecGraph, Start> code) {
+        requireAsmFor(usesThreads ? Runtime.version().feature() : OUR_RELEASE);
         long began = System.nanoTime();
         SpecFiles files = SpecFiles.find(file, model, library);
         try (SpecGraph graph = SpecGraph.open(

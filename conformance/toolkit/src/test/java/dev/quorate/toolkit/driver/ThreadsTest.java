@@ -1221,6 +1221,77 @@ class ThreadsTest {
     }
 
     @Test
+    void findsAnAbaFaultInCodeThatRefusesAnArgumentThatIsGone() {
+        class Flipping {
+            record State(int value, int version) {}
+
+            private int value;
+            private int version;
+
+            boolean flip(int expected) {
+                int next = state().version + 1;
+                synchronized (this) {
+                    if (value != expected || version == 9) {
+                        return false;
+                    }
+                    value = 1 - expected;
+                    version = next;
+                    return true;
+                }
+            }
+
+            synchronized State state() {
+                return new State(value, version);
+            }
+        }
+        Spec register = spec(folder, """
+                VARIABLES value, version
+                Init == value = 0 /\\ version = 0
+                Flip(v) == version < 9 /\\ value' = 1 - v /\\ version' = version + 1
+                Next == \\E v \\in {value} : Flip(v)
+                """).underThreads();
+        assertHas("when two threads call it", failure(register, Flipping::new));
+    }
+
+    @Test
+    void findsARaceInAMethodOfAnArgument() {
+        class Account {
+            record State(int x) {}
+
+            record Deposit(int amount) {
+                void addTo(Account account) {
+                    if (account.x + amount <= 4) {
+                        account.x += amount;
+                    }
+                }
+            }
+
+            private int x;
+
+            void apply(Deposit deposit) {
+                deposit.addTo(this);
+            }
+
+            State state() {
+                return new State(x);
+            }
+        }
+        Spec account = spec(folder, """
+                VARIABLE x
+                Init == x = 0
+                Apply(d) == x + d.amount <= 4 /\\ x' = x + d.amount
+                Next == \\E d \\in [amount : 1..2] : Apply(d)
+                """).underThreads();
+        assertHas("when two threads call it", failure(account, Account::new));
+    }
+
+    @Test
+    void anAsmThatIsOlderThanTheJdkIsRefused() {
+        assertHas(
+                "cannot read classes of Java 99", assertThrows(BadInputException.class, () -> Spec.requireAsmFor(99)));
+    }
+
+    @Test
     void aRefinementMayRefuseWithNullWhereFalseMeansSuccess() {
         class Busy {
             record State(int x) {}
