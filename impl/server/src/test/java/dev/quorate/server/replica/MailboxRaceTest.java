@@ -113,8 +113,7 @@ class MailboxRaceTest {
     /** Two threads try to get the last place. Only one may succeed. */
     private static void fillsTheLastPlace(BooleanSupplier offer) {
         AtomicInteger taken = new AtomicInteger();
-        Thread other = new Thread(() -> taken.addAndGet(offer.getAsBoolean() ? 1 : 0));
-        other.start();
+        Thread other = start(() -> taken.addAndGet(offer.getAsBoolean() ? 1 : 0));
         taken.addAndGet(offer.getAsBoolean() ? 1 : 0);
         join(other);
         assertEquals(1, taken.get(), "threads that got the last place");
@@ -137,6 +136,34 @@ class MailboxRaceTest {
                 () -> Lincheck.runConcurrentTest(200, () -> {
                     Overfull overfull = new Overfull();
                     fillsTheLastPlace(overfull::offer);
+                }));
+    }
+
+    /**
+     * Lincheck does not switch threads at objects that seem local to one. It does not see that a thread shares what its
+     * task has captured, but it does see a static field.
+     */
+    @SuppressWarnings("unused")
+    private static Runnable shared;
+
+    private static Thread start(Runnable task) {
+        shared = task;
+        Thread thread = new Thread(task);
+        thread.start();
+        return thread;
+    }
+
+    @Tag("long")
+    @Test
+    void anItemThatArrivesBetweenTwoLooksIsFoundOut() {
+        assertThrows(
+                LincheckAssertionError.class,
+                () -> Lincheck.runConcurrentTest(200, () -> {
+                    Mailbox<Integer> mailbox = new Mailbox<>(1, _ -> 0);
+                    Thread offers = start(() -> mailbox.offer(1));
+                    boolean wasEmpty = mailbox.isEmpty();
+                    assertEquals(wasEmpty, mailbox.isEmpty());
+                    join(offers);
                 }));
     }
 
@@ -174,11 +201,10 @@ class MailboxRaceTest {
         Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0);
         Monitor taker = new Monitor();
         mailbox.onWake(taker::unpark);
-        Thread offers = new Thread(() -> {
+        Thread offers = start(() -> {
             mailbox.offer(1);
             mailbox.offer(2);
         });
-        offers.start();
         List<Integer> taken = new ArrayList<>();
         while (taken.size() < 2) {
             taker.park();

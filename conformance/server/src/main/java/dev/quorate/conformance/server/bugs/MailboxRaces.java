@@ -18,6 +18,13 @@ import org.jetbrains.lincheck.LincheckAssertionError;
 public final class MailboxRaces {
     private static final int INTERLEAVINGS = 500;
 
+    /**
+     * Lincheck does not switch threads at objects that seem local to one. It does not see that a thread shares what its
+     * task has captured, but it does see a static field.
+     */
+    @SuppressWarnings("unused")
+    private static Runnable shared;
+
     private MailboxRaces() {}
 
     /** Exits with an error if an item is never taken. */
@@ -49,14 +56,19 @@ public final class MailboxRaces {
         return process.exitValue() == 0;
     }
 
+    private static Thread start(Runnable task) {
+        shared = task;
+        Thread thread = new Thread(task);
+        thread.start();
+        return thread;
+    }
+
     private static void handOver() {
         Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0);
         Monitor taker = new Monitor();
         mailbox.onWake(taker::unpark);
-        Thread one = new Thread(() -> mailbox.offer(1));
-        Thread other = new Thread(() -> mailbox.offer(2));
-        one.start();
-        other.start();
+        start(() -> mailbox.offer(1));
+        start(() -> mailbox.offer(2));
         List<Integer> taken = new ArrayList<>();
         while (taken.size() < 2) {
             mailbox.listen();
