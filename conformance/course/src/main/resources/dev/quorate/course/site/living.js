@@ -129,7 +129,7 @@ function drawView() {
         const role = !row.isUp ? "down" : row.role === "Leader" && !row.leads ? "elected" : row.role.replace("Pre", "Pre-").toLowerCase();
         fill(servers[k], {
             "class": `server ${hueOf(row.term)} ${!row.isUp ? "down" : row.leads ? "leads" : row.active ? "active" : ""}`,
-            "aria-label": `${row.name}, ${term} ${row.term}, ${role}. ${row.isUp ? "Kill" : "Restart"} it`,
+            "aria-description": `${row.isUp ? "Kill" : "Restart"} it`,
         }, []);
         servers[k].querySelector(".number").textContent = `${term} ${row.term}`;
         servers[k].querySelector(".role").textContent = role;
