@@ -51,13 +51,25 @@ public final class KnownDifferences implements ExecutionCondition {
 
     private static final String PLANTED = "the test plants a fault in ZooKeeper's own server";
 
-    private static final Map<String, String> REASONS = Map.of(
-            "ClientTest#testPathValidation", PLANTED,
-            "ChrootClientTest#testPathValidation", PLANTED,
-            "DigestAuthDisabledTest#testDigestAuthDisabledTriggersAuthFailed",
-                    "Quorate has no option that disables passwords",
-            "FourLetterWordsTest#testFourLetterWords", "Quorate has no words to reset statistics or trace requests",
-            "FourLetterWordsTest#testSetTraceMask", "Quorate has no words to reset statistics or trace requests");
+    private static final String LIMITS = "the test sets a limit inside ZooKeeper's own server";
+
+    private static final Map<String, String> REASONS = Map.ofEntries(
+            Map.entry("ClientTest#testPathValidation", PLANTED),
+            Map.entry("ChrootClientTest#testPathValidation", PLANTED),
+            Map.entry(
+                    "DigestAuthDisabledTest#testDigestAuthDisabledTriggersAuthFailed",
+                    "Quorate has no option that disables passwords"),
+            Map.entry(
+                    "FourLetterWordsTest#testFourLetterWords",
+                    "Quorate has no words to reset statistics or trace requests"),
+            Map.entry(
+                    "FourLetterWordsTest#testSetTraceMask",
+                    "Quorate has no words to reset statistics or trace requests"),
+            Map.entry("MultiOperationTest#testMultiReadLimitsDisabled", LIMITS),
+            Map.entry("MultiOperationTest#testMultiReadOpCountLimitAtBoundaryAllowed", LIMITS),
+            Map.entry("MultiOperationTest#testMultiReadOpCountLimitRejected", LIMITS),
+            Map.entry("MultiOperationTest#testMultiReadResponseByteLimitRejected", LIMITS),
+            Map.entry("MultiOperationTest#testMultiReadResponseByteLimitUnderBudgetAllowed", LIMITS));
 
     /** Whether ZooKeeper and Quorate must answer a request in the same way. The README explains the exceptions. */
     static boolean isComparable(ExtremeRequest request) {
