@@ -59,9 +59,6 @@ final class Contest {
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
 
-    /** The calls that one thread has made without their argument. The code has coped with that. */
-    private final Set<Event> coping = new HashSet<>();
-
     /** The methods that do not always refuse without a second thread. */
     private final Set<Accepted> accepting = new HashSet<>();
 
@@ -182,7 +179,6 @@ final class Contest {
     private void learn(Run run, Event event) {
         if (!run.isPossible(event)) {
             misused = run;
-            coping.add(event);
         }
         boolean mayBeDisabled = !run.isExpected(event);
         Set<State> before = run.position();
@@ -239,7 +235,8 @@ final class Contest {
     boolean keepsArguments(List<Made> one, List<Made> other) {
         List<Made> doubtful = new ArrayList<>();
         BiFunction<Set<State>, Made, Set<State>> step = (from, call) -> {
-            if (!coping.contains(call.event) && !moves.isSurelyPossible(from, call.event)) {
+            if (from.stream()
+                    .anyMatch(state -> !moves.isPossible(Set.of(state), call.event) && !isRehearsed(call, state))) {
                 doubtful.add(call);
             }
             return after(from, call);

@@ -1286,6 +1286,44 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
+    void anotherChoiceWithTwoThreadsMayTakeAnArgumentAway() {
+        class Evicting {
+            record State(Set<Integer> keys) {}
+
+            private final Set<Integer> keys = new HashSet<>(Set.of(1, 2, 3));
+            private final AtomicInteger readers = new AtomicInteger();
+
+            synchronized void evict() {
+                if (keys.contains(1)) {
+                    keys.remove(readers.get() > 0 && keys.contains(2) ? 2 : 1);
+                }
+            }
+
+            void read(int key) {
+                readers.incrementAndGet();
+                synchronized (this) {
+                    readers.decrementAndGet();
+                    if (!keys.contains(key)) {
+                        throw new IllegalStateException("trusts its argument");
+                    }
+                }
+            }
+
+            synchronized State state() {
+                return new State(Set.copyOf(keys));
+            }
+        }
+        spec(folder, """
+                VARIABLE keys
+                Init == keys = {1, 2, 3}
+                Evict == 1 \\in keys /\\ \\E k \\in keys \\ {3} : keys' = keys \\ {k}
+                Read(k) == UNCHANGED keys
+                Next == Evict \\/ \\E k \\in keys : Read(k)
+                """).choosingIn("evict").underThreads().isFollowedBy(Evicting::new);
+    }
+
+    @Test
     void anAsmThatIsOlderThanTheJdkIsRefused() {
         assertHas(
                 "cannot read classes of Java 99", assertThrows(BadInputException.class, () -> Spec.requireAsmFor(99)));
