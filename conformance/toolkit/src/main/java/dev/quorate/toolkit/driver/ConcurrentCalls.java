@@ -520,7 +520,7 @@ final class ConcurrentCalls {
         acceptingAlone.addAll(contest.accepting());
         List<Made> calls = Stream.concat(one.stream(), other.stream()).toList();
         calls.forEach(call -> acceptingInRaces.addAll(contest.accepted(call.event(), call.reply())));
-        if (!contest.keepsArguments(one, other)) {
+        if (calls.size() > 2 && !contest.keepsArguments(one, other)) {
             abandon();
             return true;
         }

@@ -59,6 +59,9 @@ final class Contest {
     /** The orders of the calls in which one takes away the argument of another. */
     private final List<List<Event>> impossible = new ArrayList<>();
 
+    /** The calls that one thread has made without their argument. The code has coped with that. */
+    private final Set<Event> coping = new HashSet<>();
+
     /** The methods that do not always refuse without a second thread. */
     private final Set<Accepted> accepting = new HashSet<>();
 
@@ -179,6 +182,7 @@ final class Contest {
     private void learn(Run run, Event event) {
         if (!run.isPossible(event)) {
             misused = run;
+            coping.add(event);
         }
         boolean mayBeDisabled = !run.isExpected(event);
         Set<State> before = run.position();
@@ -229,14 +233,13 @@ final class Contest {
     }
 
     /**
-     * Whether each call has had its argument, in each order that fits the replies before it, or copes without. What was not
-     * acquired cannot be released. A rehearsal need not show that: the code may refuse or choose differently with two threads.
+     * Whether no call may have lacked its argument, in any order that fits the replies. Calls with which the code has coped
+     * do not count. A rehearsal need not show all such cases: the code may refuse or choose differently with two threads.
      */
     boolean keepsArguments(List<Made> one, List<Made> other) {
         List<Made> doubtful = new ArrayList<>();
         BiFunction<Set<State>, Made, Set<State>> step = (from, call) -> {
-            if (from.stream()
-                    .anyMatch(state -> !moves.isPossible(Set.of(state), call.event) && !isRehearsed(call, state))) {
+            if (!coping.contains(call.event) && !moves.isSurelyPossible(from, call.event)) {
                 doubtful.add(call);
             }
             return after(from, call);

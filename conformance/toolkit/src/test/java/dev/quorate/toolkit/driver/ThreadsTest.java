@@ -1286,41 +1286,34 @@ class ThreadsTest {
     }
 
     @Test
-    @Tag("full")
-    void anotherChoiceWithTwoThreadsMayTakeAnArgumentAway() {
-        class Evicting {
-            record State(Set<Integer> keys) {}
+    void findsAJobThatIsTakenTwiceAlthoughTheCodeChooses() {
+        class Taking {
+            record State(Set<Integer> jobs, List<Integer> workers) {}
 
-            private final Set<Integer> keys = new HashSet<>(Set.of(1, 2, 3));
-            private final AtomicInteger readers = new AtomicInteger();
+            private final List<Integer> workers = new ArrayList<>();
+            private volatile boolean isTaken;
 
-            synchronized void evict() {
-                if (keys.contains(1)) {
-                    keys.remove(readers.get() > 0 && keys.contains(2) ? 2 : 1);
+            boolean take(int job) {
+                if (isTaken) {
+                    return false;
                 }
-            }
-
-            void read(int key) {
-                readers.incrementAndGet();
                 synchronized (this) {
-                    readers.decrementAndGet();
-                    if (!keys.contains(key)) {
-                        throw new IllegalStateException("trusts its argument");
-                    }
+                    isTaken = true;
+                    return workers.add(1);
                 }
             }
 
             synchronized State state() {
-                return new State(Set.copyOf(keys));
+                return new State(isTaken ? Set.of() : Set.of(1), List.copyOf(workers));
             }
         }
-        spec(folder, """
-                VARIABLE keys
-                Init == keys = {1, 2, 3}
-                Evict == 1 \\in keys /\\ \\E k \\in keys \\ {3} : keys' = keys \\ {k}
-                Read(k) == UNCHANGED keys
-                Next == Evict \\/ \\E k \\in keys : Read(k)
-                """).choosingIn("evict").underThreads().isFollowedBy(Evicting::new);
+        Spec jobs = spec(folder, """
+                VARIABLES jobs, workers
+                Init == jobs = {1} /\\ workers = <<>>
+                Take(j) == jobs' = jobs \\ {j} /\\ \\E w \\in 1..2 : workers' = <<w>>
+                Next == \\E j \\in jobs : Take(j)
+                """).choosingIn("take").underThreads();
+        assertHas("when two threads call it", failure(jobs, Taking::new));
     }
 
     @Test

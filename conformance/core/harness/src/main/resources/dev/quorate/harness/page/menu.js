@@ -63,7 +63,7 @@ class Menu {
         const {isPossible} = this.#whatIf;
         this.#picture.setAttribute("role", isPossible ? "group" : "img");
         for (const thing of isPossible ? this.#picture.querySelectorAll(THINGS) : []) {
-            // A label would replace the visible text, by which people who use their voice name a button (WCAG 2.5.3).
+            // A label must not hide the visible text of a button (WCAG 2.5.3).
             const title = thing.querySelector("text") ? "aria-description" : "aria-label";
             fill(thing, {tabindex: 0, role: "button", "aria-haspopup": "dialog", [title]: titleOfThing(thing)}, []);
         }
