@@ -151,6 +151,12 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- ZooKeeper's client needs it for TLS. -->
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-classes-epoll</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- Parses the command line of zkCli. -->
           <groupId>commons-cli</groupId>
           <artifactId>commons-cli</artifactId>
