@@ -189,7 +189,7 @@ final class LocalCluster {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command = new ArrayList<>(List.of(java));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("-X") || option.startsWith("--sun-misc-unsafe"))
+                .filter(option -> option.matches("(-X|--sun-misc-unsafe|-Dio\\.netty\\.|-Djdk\\.tls\\.).*"))
                 .forEach(command::add);
         command.addAll(jvm);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), ServerCommands.class.getName()));

@@ -20,7 +20,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -311,7 +310,7 @@ final class ServeCommand implements Callable<Integer> {
                             defaultQuota() >> 20);
         }
         QueuedOutput messages = new QueuedOutput(System.err);
-        System.setErr(new PrintStream(messages, true, Charset.defaultCharset()));
+        System.setErr(new PrintStream(messages, true, System.err.charset()));
         Runnable stop = () -> {
             server.close();
             messages.drain(Duration.ofSeconds(2));
