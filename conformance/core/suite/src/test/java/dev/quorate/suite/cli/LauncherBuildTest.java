@@ -27,6 +27,7 @@ class LauncherBuildTest {
             # The clock of a file system may tick only every few milliseconds.
             tick() { touch mark; until touch now && [[ $(find now -newer mark) ]]; do :; done; }
             mvn() {
+                [[ $* != *-v ]] || return 0
                 tick
                 mkdir -p $target/classes
                 if [[ ! $(find $target/classes -type f -newer $code) ]]; then
