@@ -23,7 +23,7 @@ final class Code {
                     "//.*|/\\*(?s:.*?)\\*/",
                     "private|public|static|final|return|if|else|for|while|new|instanceof|switch|case|default|boolean"
                             + "|int|long|void|true|false|var|continue|break|package|import|class|record|interface"
-                            + "|enum|sealed|implements|extends|throw|this"));
+                            + "|enum|sealed|implements|extends|throw|this|yield|when"));
 
     /** Our launcher, and what a reader types in the chapter on ZooKeeper and etcd. */
     private static final String COMMAND = "\\./quorate|etcdctl|kill|zkCli\\.sh|create|ls|get|delete|close|connect";

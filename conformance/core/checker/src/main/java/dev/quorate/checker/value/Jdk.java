@@ -15,7 +15,7 @@ import java.util.function.Function;
  * this package for browsers, it replaces this class.
  */
 public final class Jdk {
-    // The JVM generates a class for each Method or Constructor object that is used often, so they are kept.
+    // Each Method or Constructor object prepares its own way to call when it is first used, so they are kept.
     private static final ClassValue<List<Component>> COMPONENTS = kept(Jdk::findComponents);
     private static final ClassValue<Constructor<?>> CONSTRUCTORS = kept(Jdk::findConstructor);
 

@@ -1,7 +1,7 @@
 // The spec's action and the Java method of the current step, side by side, with the reason why the action is safe.
 
 const SPEC_WORDS = /(\\\*.*|\(\*[\s\S]*?\*\))|("[^"]*")|\b(LET|IN|IF|THEN|ELSE|CASE|OTHER|EXCEPT|UNCHANGED|DOMAIN|CHOOSE|SUBSET|UNION|TRUE|FALSE|ENABLED)\b/g;
-const JAVA_WORDS = /(\/\/.*|\/\*[\s\S]*?\*\/)|("[^"]*")|\b(private|public|static|final|return|if|else|for|while|new|instanceof|switch|case|boolean|int|long|void|true|false|var|continue|break)\b/g;
+const JAVA_WORDS = /(\/\/.*|\/\*[\s\S]*?\*\/)|("[^"]*")|\b(private|public|static|final|return|if|else|for|while|new|instanceof|switch|case|default|yield|when|boolean|int|long|void|true|false|var|continue|break)\b/g;
 
 class CodePanel {
     constructor(section) {
