@@ -29,7 +29,8 @@
     <!-- The same inputs give the same jar. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <asm.version>9.11.1</asm.version>
+    <!-- From 9.11 on, ASM limits its memory, and Lincheck cannot watch a class with a method of 40 lines. -->
+    <asm.version>9.10.1</asm.version>
     <archunit.version>1.5.1</archunit.version>
     <axe-core.version>4.14.1</axe-core.version>
     <common-protos.version>2.85.0</common-protos.version>
@@ -40,6 +41,7 @@
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
+    <!-- Jackson 3 crashes beside the annotations of Jackson 2.21 or older, which our libraries' users may have. -->
     <jackson.version>2.23.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -310,6 +312,11 @@
         <!-- Finds races, by trying how threads may interleave. -->
         <groupId>org.jetbrains.lincheck</groupId>
         <artifactId>lincheck</artifactId>
+        <version>${lincheck.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck-jvm-agent</artifactId>
         <version>${lincheck.version}</version>
       </dependency>
       <dependency>

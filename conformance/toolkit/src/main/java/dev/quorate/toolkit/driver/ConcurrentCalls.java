@@ -86,6 +86,13 @@ final class ConcurrentCalls {
 
     private static final int MOST_RACES = 1_000;
 
+    /**
+     * Thread-safe classes that Lincheck does not look into. It lets the other thread run before {@code compareAndSet}, but
+     * not before a method that it does not know, such as {@code updateAndGet}.
+     */
+    private static final List<String> ATOMIC_CLASSES =
+            List.of("java.util.concurrent.atomic.Atomic", "java.lang.invoke.VarHandle", "java.lang.StringBuffer");
+
     private static final Pattern NOT_OPEN =
             Pattern.compile("module (\\S+) does not \"opens (\\S+)\" to unnamed module");
 
@@ -98,6 +105,7 @@ final class ConcurrentCalls {
     private final Run.Setting setting;
     private final String title;
     private final Races races;
+    private final WatchedClasses watched;
     private final List<Race> best;
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
@@ -116,6 +124,12 @@ final class ConcurrentCalls {
 
     /** Whether Lincheck has taken a loop for a spin, although its thread had nothing to wait for. */
     private boolean hasLongLoop;
+
+    /** Whether the code has called a method of an atomic class that Lincheck does not know. */
+    private volatile boolean hasUnknownAtomic;
+
+    /** Whether the other thread may run before such a method. It then cannot run inside a function that this calls. */
+    private boolean switchesBeforeAtomics;
 
     /** The calls of the current race, as Lincheck got them. */
     private List<List<Actor>> threads;
@@ -157,6 +171,7 @@ final class ConcurrentCalls {
     ConcurrentCalls(Run.Setting setting, List<Place> reached, String title) {
         this.setting = setting;
         this.title = title;
+        watched = new WatchedClasses(setting.code().name());
         races = new Races(setting.moves(), reached);
         best = races.best(MOST_RACES, kind -> kind != Races.Kind.DISABLED);
     }
@@ -309,15 +324,24 @@ final class ConcurrentCalls {
 
     private void tryRaces() {
         try {
-            tryRaces(best, OVER_STATES);
-            tryRaces(best, OVER_INSTRUCTIONS);
-            if (hasLongLoop) {
-                tryRaces(best, OVER_LONG_LOOPS);
+            List<Race> disabled = races.best(MOST_RACES, Races.Kind.DISABLED::equals);
+            allPasses(disabled);
+            if (hasUnknownAtomic) {
+                switchesBeforeAtomics = true;
+                allPasses(disabled);
             }
-            tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
             LINCHECK.release();
         }
+    }
+
+    private void allPasses(List<Race> disabled) {
+        tryRaces(best, OVER_STATES);
+        tryRaces(best, OVER_INSTRUCTIONS);
+        if (hasLongLoop) {
+            tryRaces(best, OVER_LONG_LOOPS);
+        }
+        tryRaces(disabled, OVER_DISABLED);
     }
 
     private void tryRaces(List<Race> chosen, Pass pass) {
@@ -382,6 +406,9 @@ final class ConcurrentCalls {
                     .addGuarantee(forClasses(name -> name.matches("java\\.util\\.logging\\.\\w*Handler"))
                             .allMethods()
                             .ignore())
+                    .addGuarantee(forClasses(name -> ATOMIC_CLASSES.stream().anyMatch(name::startsWith))
+                            .methods(this::switchesBefore)
+                            .treatAsAtomic())
                     .iterations(Integer.MAX_VALUE)
                     .invocationsPerIteration(pass.each)
                     .executionGenerator(Scenarios.class)
@@ -426,6 +453,15 @@ final class ConcurrentCalls {
         }
     }
 
+    /** Lincheck asks this at each call of a method of an atomic class, unless it knows the method. */
+    private boolean switchesBefore(String method) {
+        if (method.equals("<init>")) {
+            return false;
+        }
+        hasUnknownAtomic = true;
+        return switchesBeforeAtomics;
+    }
+
     /** Lincheck reads all objects that the code can reach. It fails at a lambda of the JDK, as in a {@code Pattern}. */
     private void refuseIfNotOpen(Throwable failed) {
         Matcher closed = NOT_OPEN.matcher(String.valueOf(failed.getMessage()));
@@ -455,14 +491,21 @@ final class ConcurrentCalls {
             end();
             contest = new Contest(setting, left.next(), afterFailure, patience);
             executions = 0;
-            if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
+            if (contest.rehearse(this::inspect)) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));
                 return threads;
             }
             leftOut.add(contest.race());
         }
+        watched.verify();
         throw new Finished();
+    }
+
+    private void inspect(Object instance) {
+        List<Object> objects = Unwatched.reachable(instance);
+        unwatched.addAll(Unwatched.among(objects));
+        watched.add(objects);
     }
 
     /** Creates an instance, and takes it to the place of the race. Lincheck does not watch this, so it is fast. */

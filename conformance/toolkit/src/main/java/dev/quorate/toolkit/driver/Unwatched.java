@@ -2,8 +2,10 @@ package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.model.BadInputException;
 import java.io.ByteArrayOutputStream;
+import java.lang.ref.Reference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.nio.Buffer;
 import java.security.MessageDigest;
 import java.text.Format;
@@ -22,27 +24,41 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Finds the mutable objects of the JDK whose inside Lincheck does not watch. It only looks into {@code java.util}. */
+/**
+ * Finds the mutable objects whose inside Lincheck does not watch. Of the JDK, it only looks into {@code java.util}. It also
+ * leaves out fastutil, which it uses itself.
+ */
 final class Unwatched {
     private static final List<Class<?>> TYPES =
             List.of(StringBuilder.class, Buffer.class, ByteArrayOutputStream.class, Format.class, MessageDigest.class);
 
     private Unwatched() {}
 
+    /** The simple names of their classes. */
+    static Set<String> among(List<Object> objects) {
+        Set<String> found = new TreeSet<>();
+        for (Object object : objects) {
+            if (TYPES.stream().anyMatch(type -> type.isInstance(object))) {
+                found.add(nameInJdk(object.getClass()));
+            } else if (object.getClass().getName().startsWith("it.unimi.dsi.fastutil.")) {
+                found.add("fastutil's collections");
+            }
+        }
+        return found;
+    }
+
     /**
-     * The simple names of their classes, among all that the fields of an object lead to.
+     * An object, and all that its fields lead to.
      *
      * @throws BadInputException if the class of a field cannot be loaded
      */
-    static Set<String> in(Object root) {
-        Set<String> found = new TreeSet<>();
+    static List<Object> reachable(Object root) {
+        List<Object> found = new ArrayList<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> left = new ArrayDeque<>(List.of(root));
         while (!left.isEmpty()) {
             Object object = left.poll();
-            if (TYPES.stream().anyMatch(type -> type.isInstance(object))) {
-                found.add(nameInJdk(object.getClass()));
-            }
+            found.add(object);
             try {
                 parts(object).stream()
                         .filter(part -> part != null && seen.add(part))
@@ -63,6 +79,10 @@ final class Unwatched {
             return Arrays.asList(array);
         } else if (object instanceof AtomicReference<?> reference) {
             return Collections.singleton(reference.get());
+        } else if (object instanceof Reference<?> reference) {
+            return Collections.singleton(reference.get());
+        } else if (Proxy.isProxyClass(object.getClass())) {
+            return List.of(Proxy.getInvocationHandler(object));
         } else if (object instanceof Optional<?> optional) {
             return optional.stream().toList();
         } else if (isOfJdk(object.getClass())) {
@@ -97,7 +117,7 @@ final class Unwatched {
         }
     }
 
-    private static boolean isOfJdk(Class<?> type) {
+    static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null;
     }
 }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.Quorate;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -250,8 +251,13 @@ class ThreadsTest {
         record Log(Map<String, List<StringBuilder>> lines, Object more) {}
         Log log =
                 new Log(Map.of("a", List.of(new StringBuilder())), new Object[] {null, "text", ByteBuffer.allocate(1)});
-        assertEquals(Set.of("HeapByteBuffer", "StringBuilder"), Unwatched.in(log));
-        assertEquals(Set.of("ByteArrayOutputStream"), Unwatched.in(Optional.of(new Bytes())));
+        assertEquals(Set.of("HeapByteBuffer", "StringBuilder"), unwatchedIn(log));
+        assertEquals(Set.of("ByteArrayOutputStream"), unwatchedIn(Optional.of(new Bytes())));
+        assertEquals(Set.of("fastutil's collections"), unwatchedIn(List.of(new IntArrayList())));
+    }
+
+    private static Set<String> unwatchedIn(Object root) {
+        return Unwatched.among(Unwatched.reachable(root));
     }
 
     static final class Bytes extends ByteArrayOutputStream {}

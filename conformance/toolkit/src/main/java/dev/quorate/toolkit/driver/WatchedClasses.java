@@ -1,0 +1,78 @@
+package dev.quorate.toolkit.driver;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.quorate.checker.model.BadInputException;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jetbrains.lincheck.jvm.agent.LincheckClassFileTransformer;
+import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
+
+/**
+ * Makes sure that Lincheck watches the code. To watch a class, it adds calls to its methods. If that fails, it only logs a
+ * warning, and then sees no race in that class. Use this only while Lincheck runs a check.
+ */
+final class WatchedClasses {
+    /** The package of the methods that the added code calls. */
+    private static final String ADDED_CALLS = "sun/nio/ch/lincheck/";
+
+    private final LincheckInstrumentation agent = LincheckInstrumentation.INSTANCE;
+    private final LincheckClassFileTransformer transformer = LincheckClassFileTransformer.INSTANCE;
+    private final Set<Class<?>> verified = new HashSet<>();
+    private final String code;
+
+    /** @param code the name of the code in messages */
+    WatchedClasses(String code) {
+        this.code = code;
+    }
+
+    /** Adds the classes of these objects. Lincheck itself does not look behind a proxy or a weak reference. */
+    void add(List<Object> objects) {
+        objects.stream()
+                .map(Object::getClass)
+                .filter(type -> !Unwatched.isOfJdk(type))
+                .distinct()
+                .forEach(agent::ensureClassHierarchyIsTransformed);
+    }
+
+    /** @throws BadInputException if Lincheck has met a class that it cannot watch */
+    void verify() {
+        Instrumentation jvm = agent.getInstrumentation();
+        Class<?>[] met = Arrays.<Class<?>>stream(jvm.getAllLoadedClasses())
+                .filter(type -> agent.getInstrumentedClasses().contains(type.getName()) && verified.add(type))
+                .toArray(Class<?>[]::new);
+        for (Class<?> type : met) {
+            if (!isRewritten(type)) {
+                throw new BadInputException(
+                        ("underThreads() cannot judge %s: Lincheck cannot watch %s. Split its longest method or"
+                                        + " constructor. If you use another ASM than 9.10.1, try that version")
+                                .formatted(code, type.getName()));
+            }
+        }
+        try {
+            // Lincheck does not tell us if the JVM rejects a class. So we pass them to the JVM again.
+            jvm.retransformClasses(met);
+        } catch (UnmodifiableClassException | LinkageError | UnsupportedOperationException | InternalError e) {
+            throw new BadInputException(
+                    "underThreads() cannot judge %s: the JVM rejects a class that Lincheck has changed (%s)"
+                            .formatted(code, e),
+                    e);
+        }
+    }
+
+    /** After a failure, Lincheck keeps nothing, or the very array that it was given. An interface may need no calls. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isRewritten(Class<?> type) {
+        byte[] kept = transformer.getTransformedClassesCache().get(type.getName());
+        if (kept == null) {
+            return false;
+        }
+        String path = type.getName().replace('.', '/');
+        return new String(kept, ISO_8859_1).contains(ADDED_CALLS)
+                || transformer.transformImpl(type.getClassLoader(), path, kept) != kept;
+    }
+}

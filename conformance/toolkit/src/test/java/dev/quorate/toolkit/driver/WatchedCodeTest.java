@@ -1,0 +1,219 @@
+package dev.quorate.toolkit.driver;
+
+import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
+import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.spec;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_boolean;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
+import static java.lang.constant.ConstantDescs.MTD_void;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.quorate.checker.model.BadInputException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.invoke.MethodHandles;
+import java.lang.ref.SoftReference;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.security.ProtectionDomain;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import net.bytebuddy.agent.ByteBuddyAgent;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Code under threads must not pass because Lincheck has not looked at it. */
+@Tag("long")
+@SuppressWarnings("unused") // The toolkit finds the methods and records by their names.
+class WatchedCodeTest {
+    private static final String RACE = "when two threads call it";
+
+    @TempDir
+    private Path folder;
+
+    private Spec counter() {
+        return spec(folder, "VARIABLE x\nInit == x = 0\nInc == x < 3 /\\ x' = x + 1\nNext == Inc\n")
+                .underThreads();
+    }
+
+    /** Leaves the work to a counter in another object. */
+    static final class Actions {
+        record State(int x) {}
+
+        private final Runnable inc;
+        private final IntSupplier value;
+
+        Actions(Runnable inc, IntSupplier value) {
+            this.inc = inc;
+            this.value = value;
+        }
+
+        void inc() {
+            inc.run();
+        }
+
+        State state() {
+            return new State(value.getAsInt());
+        }
+    }
+
+    private static Supplier<Actions> atomic(boolean checksFirst) {
+        return () -> {
+            AtomicInteger x = new AtomicInteger();
+            Runnable racy = () -> {
+                if (x.get() < 3) {
+                    x.updateAndGet(old -> old + 1);
+                }
+            };
+            return new Actions(checksFirst ? racy : () -> x.updateAndGet(old -> Math.min(old + 1, 3)), x::get);
+        };
+    }
+
+    @Test
+    void theOtherThreadMayRunBeforeAnAtomicUpdate() {
+        counter().isFollowedBy(atomic(false));
+        assertHas(RACE, failure(counter(), atomic(true)));
+    }
+
+    @Test
+    void theOtherThreadMayAlsoRunInsideTheFunctionOfAnUpdate() {
+        assertHas(RACE, failure(counter(), () -> {
+            int[] x = {0};
+            AtomicInteger lock = new AtomicInteger();
+            return new Actions(() -> lock.updateAndGet(_ -> (x[0] = Math.min(x[0] + 1, 3)) * 0), () -> x[0]);
+        }));
+    }
+
+    @Test
+    @SuppressWarnings("JdkObsolete")
+    void theOtherThreadMayRunBetweenTwoCallsOfAStringBuffer() {
+        assertHas(RACE, failure(counter(), () -> {
+            StringBuffer marks = new StringBuffer();
+            return new Actions(() -> marks.append(marks.length() < 3 ? "x" : ""), marks::length);
+        }));
+    }
+
+    static final class Unlocked implements Runnable, IntSupplier {
+        private int x;
+
+        @Override
+        public void run() {
+            x = Math.min(x + 1, 3);
+        }
+
+        @Override
+        public int getAsInt() {
+            return x;
+        }
+    }
+
+    @Test
+    void aRaceBehindAProxyIsFound() {
+        assertHas(RACE, failure(counter(), () -> {
+            Unlocked target = new Unlocked();
+            Object proxy = Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    Unlocked.class.getInterfaces(),
+                    (_, method, arguments) -> method.invoke(target, arguments));
+            return new Actions((Runnable) proxy, (IntSupplier) proxy);
+        }));
+    }
+
+    @Test
+    void aRaceBehindASoftReferenceIsFound() {
+        assertHas(RACE, failure(counter(), () -> {
+            SoftReference<Unlocked> soft = new SoftReference<>(new Unlocked());
+            return new Actions(() -> soft.get().run(), () -> soft.get().getAsInt());
+        }));
+    }
+
+    /** A right counter that holds another object. */
+    static final class Holding {
+        record State(int x) {}
+
+        private final Object held;
+        private int x;
+
+        Holding(Object held) {
+            this.held = held;
+        }
+
+        synchronized void inc() {
+            x = Math.min(x + 1, 3);
+        }
+
+        State state() {
+            return new State(x);
+        }
+    }
+
+    /** An object of a new class whose constructor makes this many calls. */
+    private Object withCalls(int calls) throws ReflectiveOperationException {
+        ClassDesc name = ClassDesc.of(getClass().getPackageName(), "Calls" + calls);
+        byte[] bytes = ClassFile.of()
+                .build(
+                        name,
+                        type -> type.withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC, code -> {
+                            code.aload(0).invokespecial(CD_Object, INIT_NAME, MTD_void);
+                            for (int i = 0; i < calls; i++) {
+                                code.aload(0)
+                                        .dup()
+                                        .invokevirtual(CD_Object, "equals", MethodTypeDesc.of(CD_boolean, CD_Object))
+                                        .pop();
+                            }
+                            code.return_();
+                        }));
+        return MethodHandles.lookup().defineClass(bytes).getConstructor().newInstance();
+    }
+
+    /** This fails with ASM 9.11. */
+    @Test
+    void aLongMethodIsWatched() throws ReflectiveOperationException {
+        Object held = withCalls(150);
+        counter().isFollowedBy(() -> new Holding(held));
+    }
+
+    @Test
+    void aMethodThatIsTooLongForLincheckEndsUndecided() throws ReflectiveOperationException {
+        Object held = withCalls(1_000);
+        assertHas("cannot watch " + held.getClass().getName(), undecided(held));
+    }
+
+    static final class Rejected {}
+
+    @Test
+    void aClassThatTheJvmRejectsEndsUndecided() {
+        ClassFileTransformer breaking = new ClassFileTransformer() {
+            @Override
+            public byte[] transform(
+                    ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
+                // A loaded class cannot gain a field.
+                return old != Rejected.class
+                        ? null
+                        : ClassFile.of()
+                                .transformClass(
+                                        ClassFile.of().parse(bytes),
+                                        ClassTransform.endHandler(type -> type.withField("more", CD_Object, 0)));
+            }
+        };
+        Instrumentation jvm = ByteBuddyAgent.install();
+        jvm.addTransformer(breaking, true);
+        try {
+            assertHas("the JVM rejects a class", undecided(new Rejected()));
+        } finally {
+            jvm.removeTransformer(breaking);
+        }
+    }
+
+    private String undecided(Object held) {
+        return assertThrows(BadInputException.class, () -> counter().isFollowedBy(() -> new Holding(held)))
+                .getMessage();
+    }
+}
