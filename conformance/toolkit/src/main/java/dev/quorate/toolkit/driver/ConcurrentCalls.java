@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -87,11 +88,15 @@ final class ConcurrentCalls {
     private static final int MOST_RACES = 1_000;
 
     /**
-     * Thread-safe classes that Lincheck does not look into. It lets the other thread run before {@code compareAndSet}, but
-     * not before a method that it does not know, such as {@code updateAndGet}.
+     * Lincheck does not look into these classes. It lets the other thread run before {@code compareAndSet}, but not before
+     * a method that it does not know, such as {@code updateAndGet}.
      */
     private static final List<String> ATOMIC_CLASSES =
-            List.of("java.util.concurrent.atomic.Atomic", "java.lang.invoke.VarHandle", "java.lang.StringBuffer");
+            List.of("java.util.concurrent.atomic.Atomic", "java.lang.invoke.VarHandle");
+
+    /** Such methods, as a subclass inherits them. Its own methods are not atomic. */
+    private static final Pattern INHERITED_UPDATE =
+            Pattern.compile("(update|accumulate)AndGet|getAnd(Update|Accumulate)|compareAndExchange.*");
 
     private static final Pattern NOT_OPEN =
             Pattern.compile("module (\\S+) does not \"opens (\\S+)\" to unnamed module");
@@ -110,6 +115,7 @@ final class ConcurrentCalls {
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
+    private final Set<String> atomicSubclasses = new HashSet<>();
     private final Set<String> notRaced = new TreeSet<>();
     private final Set<Contest.Accepted> acceptingAlone = new HashSet<>();
     private final Set<Contest.Accepted> acceptingInRaces = new HashSet<>();
@@ -406,8 +412,11 @@ final class ConcurrentCalls {
                     .addGuarantee(forClasses(name -> name.matches("java\\.util\\.logging\\.\\w*Handler"))
                             .allMethods()
                             .ignore())
-                    .addGuarantee(forClasses(name -> ATOMIC_CLASSES.stream().anyMatch(name::startsWith))
+                    .addGuarantee(forClasses(ConcurrentCalls::isAtomic)
                             .methods(this::switchesBefore)
+                            .treatAsAtomic())
+                    .addGuarantee(forClasses(atomicSubclasses::contains)
+                            .methods(name -> INHERITED_UPDATE.matcher(name).matches() && switchesBefore(name))
                             .treatAsAtomic())
                     .iterations(Integer.MAX_VALUE)
                     .invocationsPerIteration(pass.each)
@@ -451,6 +460,10 @@ final class ConcurrentCalls {
             }
             throw new ConformanceError("\n" + story(beforeThreads.getMessage(), List.of()), beforeThreads.getCause());
         }
+    }
+
+    private static boolean isAtomic(String className) {
+        return ATOMIC_CLASSES.stream().anyMatch(className::startsWith);
     }
 
     /** Lincheck asks this at each call of a method of an atomic class, unless it knows the method. */
@@ -498,7 +511,10 @@ final class ConcurrentCalls {
             }
             leftOut.add(contest.race());
         }
-        watched.verify();
+        // The control, which has one thread, must not hide the race that was found before it.
+        if (contest != null && !contest.race().other().isEmpty()) {
+            unwatched.addAll(watched.verify());
+        }
         throw new Finished();
     }
 
@@ -506,6 +522,12 @@ final class ConcurrentCalls {
         List<Object> objects = Unwatched.reachable(instance);
         unwatched.addAll(Unwatched.among(objects));
         watched.add(objects);
+        for (Object object : objects) {
+            Class<?> type = object.getClass();
+            if (!Unwatched.isOfJdk(type) && isAtomic(Unwatched.inJdk(type).getName())) {
+                atomicSubclasses.add(Objects.requireNonNullElse(type.getCanonicalName(), type.getName()));
+            }
+        }
     }
 
     /** Creates an instance, and takes it to the place of the race. Lincheck does not watch this, so it is fast. */

@@ -2,7 +2,9 @@ package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.model.BadInputException;
 import java.io.ByteArrayOutputStream;
-import java.lang.ref.Reference;
+import java.io.StringWriter;
+import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -29,8 +31,14 @@ import java.util.concurrent.atomic.AtomicReference;
  * leaves out fastutil, which it uses itself.
  */
 final class Unwatched {
-    private static final List<Class<?>> TYPES =
-            List.of(StringBuilder.class, Buffer.class, ByteArrayOutputStream.class, Format.class, MessageDigest.class);
+    private static final List<Class<?>> TYPES = List.of(
+            StringBuilder.class,
+            StringBuffer.class,
+            StringWriter.class,
+            Buffer.class,
+            ByteArrayOutputStream.class,
+            Format.class,
+            MessageDigest.class);
 
     private Unwatched() {}
 
@@ -39,7 +47,7 @@ final class Unwatched {
         Set<String> found = new TreeSet<>();
         for (Object object : objects) {
             if (TYPES.stream().anyMatch(type -> type.isInstance(object))) {
-                found.add(nameInJdk(object.getClass()));
+                found.add(inJdk(object.getClass()).getSimpleName());
             } else if (object.getClass().getName().startsWith("it.unimi.dsi.fastutil.")) {
                 found.add("fastutil's collections");
             }
@@ -70,8 +78,20 @@ final class Unwatched {
         return found;
     }
 
-    private static String nameInJdk(Class<?> type) {
-        return isOfJdk(type) ? type.getSimpleName() : nameInJdk(type.getSuperclass());
+    /** The handler of a proxy, or the target of a soft or weak reference. Lincheck does not follow these. */
+    static Optional<Object> behind(Object object) {
+        return switch (object) {
+            case SoftReference<?> soft -> Optional.ofNullable(soft.get());
+            case WeakReference<?> weak -> Optional.ofNullable(weak.get());
+            case Proxy proxy
+            when Proxy.isProxyClass(proxy.getClass()) -> Optional.of(Proxy.getInvocationHandler(proxy));
+            default -> Optional.empty();
+        };
+    }
+
+    /** A class, or its nearest superclass that belongs to the JDK. */
+    static Class<?> inJdk(Class<?> type) {
+        return isOfJdk(type) ? type : inJdk(type.getSuperclass());
     }
 
     private static Collection<?> parts(Object object) {
@@ -79,10 +99,8 @@ final class Unwatched {
             return Arrays.asList(array);
         } else if (object instanceof AtomicReference<?> reference) {
             return Collections.singleton(reference.get());
-        } else if (object instanceof Reference<?> reference) {
-            return Collections.singleton(reference.get());
-        } else if (Proxy.isProxyClass(object.getClass())) {
-            return List.of(Proxy.getInvocationHandler(object));
+        } else if (behind(object).isPresent()) {
+            return behind(object).stream().toList();
         } else if (object instanceof Optional<?> optional) {
             return optional.stream().toList();
         } else if (isOfJdk(object.getClass())) {

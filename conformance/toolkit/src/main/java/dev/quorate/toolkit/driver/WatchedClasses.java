@@ -23,6 +23,10 @@ final class WatchedClasses {
     private final LincheckInstrumentation agent = LincheckInstrumentation.INSTANCE;
     private final LincheckClassFileTransformer transformer = LincheckClassFileTransformer.INSTANCE;
     private final Set<Class<?>> verified = new HashSet<>();
+
+    /** The classes of the code's objects. */
+    private final Set<Class<?>> used = new HashSet<>();
+
     private final String code;
 
     /** @param code the name of the code in messages */
@@ -30,23 +34,29 @@ final class WatchedClasses {
         this.code = code;
     }
 
-    /** Adds the classes of these objects. Lincheck itself does not look behind a proxy or a weak reference. */
+    /** Notes the objects of one instance of the code, and shows Lincheck those that it would not find. */
     void add(List<Object> objects) {
-        objects.stream()
-                .map(Object::getClass)
-                .filter(type -> !Unwatched.isOfJdk(type))
-                .distinct()
-                .forEach(agent::ensureClassHierarchyIsTransformed);
+        for (Object object : objects) {
+            used.add(object.getClass());
+            Unwatched.behind(object).ifPresent(agent::ensureObjectIsTransformed);
+        }
     }
 
-    /** @throws BadInputException if Lincheck has met a class that it cannot watch */
-    void verify() {
+    /**
+     * Checks the classes that Lincheck has met since the last call.
+     *
+     * @return the names of those that it cannot watch, but that belong to the JDK or only enclose the code
+     * @throws BadInputException if it cannot watch another one
+     */
+    List<String> verify() {
         Instrumentation jvm = agent.getInstrumentation();
         Class<?>[] met = Arrays.<Class<?>>stream(jvm.getAllLoadedClasses())
                 .filter(type -> agent.getInstrumentedClasses().contains(type.getName()) && verified.add(type))
                 .toArray(Class<?>[]::new);
-        for (Class<?> type : met) {
-            if (!isRewritten(type)) {
+        List<Class<?>> failed =
+                Arrays.stream(met).filter(type -> !isRewritten(type)).toList();
+        for (Class<?> type : failed) {
+            if (!Unwatched.isOfJdk(type) && !onlyEncloses(type)) {
                 throw new BadInputException(
                         ("underThreads() cannot judge %s: Lincheck cannot watch %s. Split its longest method or"
                                         + " constructor. If you use another ASM than 9.10.1, try that version")
@@ -62,6 +72,15 @@ final class WatchedClasses {
                             .formatted(code, e),
                     e);
         }
+        return failed.stream().map(Class::getSimpleName).toList();
+    }
+
+    /** Lincheck also changes the test class around the code. The methods of a lambda are in the class that has made it. */
+    private boolean onlyEncloses(Class<?> outer) {
+        return verified.stream().anyMatch(type -> type.getEnclosingClass() == outer)
+                && used.stream()
+                        .noneMatch(type -> outer.isAssignableFrom(type)
+                                || type.getName().startsWith(outer.getName() + "$$Lambda"));
     }
 
     /** After a failure, Lincheck keeps nothing, or the very array that it was given. An interface may need no calls. */

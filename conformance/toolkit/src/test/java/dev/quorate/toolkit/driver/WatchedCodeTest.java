@@ -2,6 +2,7 @@ package dev.quorate.toolkit.driver;
 
 import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
 import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.printed;
 import static dev.quorate.toolkit.driver.SmallSpecs.spec;
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_boolean;
@@ -10,17 +11,25 @@ import static java.lang.constant.ConstantDescs.MTD_void;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.checker.model.BadInputException;
+import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
+import java.lang.classfile.attribute.InnerClassInfo;
+import java.lang.classfile.attribute.InnerClassesAttribute;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
+import java.lang.ref.Cleaner;
 import java.lang.ref.SoftReference;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -91,12 +100,20 @@ class WatchedCodeTest {
         }));
     }
 
+    @SuppressWarnings("serial")
+    static final class Permits extends AtomicInteger {
+        void take() {
+            if (get() < 3) {
+                updateAndGet(old -> old + 1);
+            }
+        }
+    }
+
     @Test
-    @SuppressWarnings("JdkObsolete")
-    void theOtherThreadMayRunBetweenTwoCallsOfAStringBuffer() {
+    void theOtherThreadMayRunBeforeAnInheritedUpdate() {
         assertHas(RACE, failure(counter(), () -> {
-            StringBuffer marks = new StringBuffer();
-            return new Actions(() -> marks.append(marks.length() < 3 ? "x" : ""), marks::length);
+            Permits permits = new Permits();
+            return new Actions(permits::take, permits::get);
         }));
     }
 
@@ -129,9 +146,18 @@ class WatchedCodeTest {
     @Test
     void aRaceBehindASoftReferenceIsFound() {
         assertHas(RACE, failure(counter(), () -> {
-            SoftReference<Unlocked> soft = new SoftReference<>(new Unlocked());
-            return new Actions(() -> soft.get().run(), () -> soft.get().getAsInt());
+            SoftReference<Set<Integer>> soft = new SoftReference<>(new TreeSet<>());
+            return new Actions(
+                    () -> soft.get().add(Math.min(soft.get().size(), 2)),
+                    () -> soft.get().size());
         }));
+    }
+
+    /** Such a reference throws an exception if it is asked for its target. */
+    @Test
+    void codeMayHaveACleaner() {
+        Object cleanable = Cleaner.create().register(this, () -> {});
+        counter().isFollowedBy(() -> new Holding(cleanable));
     }
 
     /** A right counter that holds another object. */
@@ -155,35 +181,49 @@ class WatchedCodeTest {
     }
 
     /** An object of a new class whose constructor makes this many calls. */
-    private Object withCalls(int calls) throws ReflectiveOperationException {
-        ClassDesc name = ClassDesc.of(getClass().getPackageName(), "Calls" + calls);
-        byte[] bytes = ClassFile.of()
-                .build(
-                        name,
-                        type -> type.withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC, code -> {
-                            code.aload(0).invokespecial(CD_Object, INIT_NAME, MTD_void);
-                            for (int i = 0; i < calls; i++) {
-                                code.aload(0)
-                                        .dup()
-                                        .invokevirtual(CD_Object, "equals", MethodTypeDesc.of(CD_boolean, CD_Object))
-                                        .pop();
-                            }
-                            code.return_();
-                        }));
+    private static Object withCalls(String name, int calls, ClassElement... attributes)
+            throws ReflectiveOperationException {
+        byte[] bytes = ClassFile.of().build(named(name), type -> {
+            List.of(attributes).forEach(type);
+            type.withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC, code -> {
+                code.aload(0).invokespecial(CD_Object, INIT_NAME, MTD_void);
+                for (int i = 0; i < calls; i++) {
+                    code.aload(0)
+                            .dup()
+                            .invokevirtual(CD_Object, "equals", MethodTypeDesc.of(CD_boolean, CD_Object))
+                            .pop();
+                }
+                code.return_();
+            });
+        });
         return MethodHandles.lookup().defineClass(bytes).getConstructor().newInstance();
+    }
+
+    private static ClassDesc named(String name) {
+        return ClassDesc.of(WatchedCodeTest.class.getPackageName(), name);
     }
 
     /** This fails with ASM 9.11. */
     @Test
     void aLongMethodIsWatched() throws ReflectiveOperationException {
-        Object held = withCalls(150);
+        Object held = withCalls("LongMethod", 150);
         counter().isFollowedBy(() -> new Holding(held));
     }
 
     @Test
     void aMethodThatIsTooLongForLincheckEndsUndecided() throws ReflectiveOperationException {
-        Object held = withCalls(1_000);
+        Object held = withCalls("TooLongMethod", 1_000);
         assertHas("cannot watch " + held.getClass().getName(), undecided(held));
+    }
+
+    @Test
+    void suchAMethodInAnEnclosingClassIsOnlyNamed() throws ReflectiveOperationException {
+        ClassElement nesting = InnerClassesAttribute.of(InnerClassInfo.of(
+                named("Outer$Inner"), Optional.of(named("Outer")), Optional.of("Inner"), ClassFile.ACC_STATIC));
+        Object outer = withCalls("Outer", 1_000, nesting);
+        Object inner = withCalls("Outer$Inner", 0, nesting);
+        assertHas("races inside these are not seen: Outer", printed(counter(), () -> new Holding(inner)));
+        assertHas("cannot watch " + outer.getClass().getName(), undecided(new Object[] {inner, outer}));
     }
 
     static final class Rejected {}
