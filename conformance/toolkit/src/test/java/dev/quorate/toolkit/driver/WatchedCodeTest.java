@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Code under threads must not pass because Lincheck has not looked at it. */
 @Tag("long")
-@SuppressWarnings("unused") // The toolkit finds the methods and records by their names.
+@SuppressWarnings({"unused", "SameNameButDifferent"}) // The toolkit finds the methods and records by their names.
 class WatchedCodeTest {
     private static final String RACE = "when two threads call it";
 
