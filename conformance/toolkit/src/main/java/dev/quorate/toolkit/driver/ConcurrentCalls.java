@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -87,16 +86,7 @@ final class ConcurrentCalls {
 
     private static final int MOST_RACES = 1_000;
 
-    /**
-     * Lincheck does not look into these classes. It lets the other thread run before {@code compareAndSet}, but not before
-     * a method that it does not know, such as {@code updateAndGet}.
-     */
-    private static final List<String> ATOMIC_CLASSES =
-            List.of("java.util.concurrent.atomic.Atomic", "java.lang.invoke.VarHandle");
-
-    /** Such methods, as a subclass inherits them. Its own methods are not atomic. */
-    private static final Pattern INHERITED_UPDATE =
-            Pattern.compile("(update|accumulate)AndGet|getAnd(Update|Accumulate)|compareAndExchange.*");
+    static final String WRONG_VERSION = "underThreads() does not work with this version of Lincheck; use 3.7";
 
     private static final Pattern NOT_OPEN =
             Pattern.compile("module (\\S+) does not \"opens (\\S+)\" to unnamed module");
@@ -115,7 +105,6 @@ final class ConcurrentCalls {
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
-    private final Set<String> atomicSubclasses = new HashSet<>();
     private final Set<String> notRaced = new TreeSet<>();
     private final Set<Contest.Accepted> acceptingAlone = new HashSet<>();
     private final Set<Contest.Accepted> acceptingInRaces = new HashSet<>();
@@ -130,12 +119,6 @@ final class ConcurrentCalls {
 
     /** Whether Lincheck has taken a loop for a spin, although its thread had nothing to wait for. */
     private boolean hasLongLoop;
-
-    /** Whether the code has called a method of an atomic class that Lincheck does not know. */
-    private volatile boolean hasUnknownAtomic;
-
-    /** Whether the other thread may run before such a method. It then cannot run inside a function that this calls. */
-    private boolean switchesBeforeAtomics;
 
     /** The calls of the current race, as Lincheck got them. */
     private List<List<Actor>> threads;
@@ -212,6 +195,7 @@ final class ConcurrentCalls {
     public static final class Scenarios extends ExecutionGenerator {
         public Scenarios(CTestConfiguration configuration, CTestStructure structure, RandomProvider random) {
             super(configuration, structure);
+            WatchedAtomics.install();
         }
 
         @Override
@@ -330,24 +314,15 @@ final class ConcurrentCalls {
 
     private void tryRaces() {
         try {
-            List<Race> disabled = races.best(MOST_RACES, Races.Kind.DISABLED::equals);
-            allPasses(disabled);
-            if (hasUnknownAtomic) {
-                switchesBeforeAtomics = true;
-                allPasses(disabled);
+            tryRaces(best, OVER_STATES);
+            tryRaces(best, OVER_INSTRUCTIONS);
+            if (hasLongLoop) {
+                tryRaces(best, OVER_LONG_LOOPS);
             }
+            tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
             LINCHECK.release();
         }
-    }
-
-    private void allPasses(List<Race> disabled) {
-        tryRaces(best, OVER_STATES);
-        tryRaces(best, OVER_INSTRUCTIONS);
-        if (hasLongLoop) {
-            tryRaces(best, OVER_LONG_LOOPS);
-        }
-        tryRaces(disabled, OVER_DISABLED);
     }
 
     private void tryRaces(List<Race> chosen, Pass pass) {
@@ -412,11 +387,9 @@ final class ConcurrentCalls {
                     .addGuarantee(forClasses(name -> name.matches("java\\.util\\.logging\\.\\w*Handler"))
                             .allMethods()
                             .ignore())
-                    .addGuarantee(forClasses(ConcurrentCalls::isAtomic)
-                            .methods(this::switchesBefore)
-                            .treatAsAtomic())
-                    .addGuarantee(forClasses(atomicSubclasses::contains)
-                            .methods(name -> INHERITED_UPDATE.matcher(name).matches() && switchesBefore(name))
+                    // Lincheck does not know these methods, and they have no Java code to look into.
+                    .addGuarantee(forClasses(name -> name.startsWith("java.lang.invoke.VarHandle"))
+                            .methods(name -> name.startsWith("getAndBitwise"))
                             .treatAsAtomic())
                     .iterations(Integer.MAX_VALUE)
                     .invocationsPerIteration(pass.each)
@@ -460,19 +433,6 @@ final class ConcurrentCalls {
             }
             throw new ConformanceError("\n" + story(beforeThreads.getMessage(), List.of()), beforeThreads.getCause());
         }
-    }
-
-    private static boolean isAtomic(String className) {
-        return ATOMIC_CLASSES.stream().anyMatch(className::startsWith);
-    }
-
-    /** Lincheck asks this at each call of a method of an atomic class, unless it knows the method. */
-    private boolean switchesBefore(String method) {
-        if (method.equals("<init>")) {
-            return false;
-        }
-        hasUnknownAtomic = true;
-        return switchesBeforeAtomics;
     }
 
     /** Lincheck reads all objects that the code can reach. It fails at a lambda of the JDK, as in a {@code Pattern}. */
@@ -522,12 +482,6 @@ final class ConcurrentCalls {
         List<Object> objects = Unwatched.reachable(instance);
         unwatched.addAll(Unwatched.among(objects));
         watched.add(objects);
-        for (Object object : objects) {
-            Class<?> type = object.getClass();
-            if (!Unwatched.isOfJdk(type) && isAtomic(Unwatched.inJdk(type).getName())) {
-                atomicSubclasses.add(Objects.requireNonNullElse(type.getCanonicalName(), type.getName()));
-            }
-        }
     }
 
     /** Creates an instance, and takes it to the place of the race. Lincheck does not watch this, so it is fast. */
@@ -569,7 +523,7 @@ final class ConcurrentCalls {
     private boolean isRight(ExecutionScenario scenario, List<List<ResultWithClock>> results) {
         Race race = contest.race();
         if (!scenario.getParallelExecution().equals(threads)) {
-            throw new BadInputException("underThreads() does not work with this version of Lincheck; use 3.7");
+            throw new BadInputException(WRONG_VERSION);
         }
         // Without a switch of Lincheck's choice, only a long loop or a wait makes the threads overlap.
         hasLongLoop |= ++executions <= SERIAL && overlap(results);

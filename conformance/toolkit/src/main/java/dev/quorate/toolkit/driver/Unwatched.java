@@ -47,7 +47,7 @@ final class Unwatched {
         Set<String> found = new TreeSet<>();
         for (Object object : objects) {
             if (TYPES.stream().anyMatch(type -> type.isInstance(object))) {
-                found.add(inJdk(object.getClass()).getSimpleName());
+                found.add(nameInJdk(object.getClass()));
             } else if (object.getClass().getName().startsWith("it.unimi.dsi.fastutil.")) {
                 found.add("fastutil's collections");
             }
@@ -89,9 +89,8 @@ final class Unwatched {
         };
     }
 
-    /** A class, or its nearest superclass that belongs to the JDK. */
-    static Class<?> inJdk(Class<?> type) {
-        return isOfJdk(type) ? type : inJdk(type.getSuperclass());
+    private static String nameInJdk(Class<?> type) {
+        return isOfJdk(type) ? type.getSimpleName() : nameInJdk(type.getSuperclass());
     }
 
     private static Collection<?> parts(Object object) {

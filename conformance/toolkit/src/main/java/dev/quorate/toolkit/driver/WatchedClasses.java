@@ -75,9 +75,11 @@ final class WatchedClasses {
         return failed.stream().map(Class::getSimpleName).toList();
     }
 
-    /** Lincheck also changes the test class around the code. The methods of a lambda are in the class that has made it. */
+    /** Lincheck also changes the test class around the code, and its superclasses. The methods of a lambda are in the class that has made it. */
     private boolean onlyEncloses(Class<?> outer) {
-        return verified.stream().anyMatch(type -> type.getEnclosingClass() == outer)
+        return verified.stream()
+                        .map(Class::getEnclosingClass)
+                        .anyMatch(type -> type != null && outer.isAssignableFrom(type))
                 && used.stream()
                         .noneMatch(type -> outer.isAssignableFrom(type)
                                 || type.getName().startsWith(outer.getName() + "$$Lambda"));

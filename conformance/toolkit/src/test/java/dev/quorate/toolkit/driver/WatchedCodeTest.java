@@ -28,9 +28,13 @@ import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import net.bytebuddy.agent.ByteBuddyAgent;
@@ -97,6 +101,53 @@ class WatchedCodeTest {
             int[] x = {0};
             AtomicInteger lock = new AtomicInteger();
             return new Actions(() -> lock.updateAndGet(_ -> (x[0] = Math.min(x[0] + 1, 3)) * 0), () -> x[0]);
+        }));
+    }
+
+    @Test
+    void theFunctionOfAnUpdateMayTakeALock() {
+        counter().isFollowedBy(() -> {
+            AtomicInteger x = new AtomicInteger();
+            Queue<Integer> seen = new LinkedBlockingQueue<>();
+            return new Actions(() -> x.updateAndGet(old -> seen.add(old) ? Math.min(old + 1, 3) : old), x::get);
+        });
+    }
+
+    /** Only the thread that has made the counter uses it without its lock. */
+    @Test
+    void anUpdatePublishesAnObjectToTheOtherThread() {
+        assertHas(RACE, failure(counter(), () -> {
+            AtomicReference<Unlocked> shared = new AtomicReference<>();
+            Runnable inc = () -> {
+                Unlocked made = new Unlocked();
+                Unlocked used = shared.updateAndGet(old -> old == null ? made : old);
+                synchronized (used.equals(made) ? new Object() : used) {
+                    used.run();
+                }
+            };
+            return new Actions(
+                    inc, () -> shared.get() == null ? 0 : shared.get().getAsInt());
+        }));
+    }
+
+    static final class Field {
+        private static final AtomicIntegerFieldUpdater<Field> X =
+                AtomicIntegerFieldUpdater.newUpdater(Field.class, "x");
+
+        private volatile int x;
+
+        void inc() {
+            if (x < 3) {
+                X.updateAndGet(this, old -> old + 1);
+            }
+        }
+    }
+
+    @Test
+    void theOtherThreadMayRunBeforeTheUpdateOfAField() {
+        assertHas(RACE, failure(counter(), () -> {
+            Field field = new Field();
+            return new Actions(field::inc, () -> field.x);
         }));
     }
 

@@ -1,0 +1,53 @@
+package dev.quorate.toolkit.driver;
+
+import dev.quorate.checker.model.BadInputException;
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.List;
+import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
+import org.jetbrains.lincheck.jvm.agent.TransformationConfiguration;
+import org.jetbrains.lincheck.jvm.agent.TransformationProfile;
+
+/**
+ * Lets Lincheck look into the methods of atomic variables that it does not know, such as {@code updateAndGet}. They consist
+ * of those that it knows, such as {@code get} and {@code compareAndSet}. Otherwise, the other thread would never run
+ * before them, and an object that they publish would still count as local to its thread.
+ *
+ * @param usual what Lincheck watches by itself
+ */
+record WatchedAtomics(TransformationProfile usual) implements TransformationProfile {
+    private static final String ATOMIC = "java.util.concurrent.atomic.Atomic";
+
+    /** Applies to the running check. Lincheck has no option for it. */
+    static void install() {
+        LincheckInstrumentation agent = LincheckInstrumentation.INSTANCE;
+        try {
+            Field profile = LincheckInstrumentation.class.getDeclaredField("transformationProfile");
+            profile.setAccessible(true);
+            profile.set(null, new WatchedAtomics(agent.getTransformationProfile()));
+        } catch (ReflectiveOperationException e) {
+            throw new BadInputException(ConcurrentCalls.WRONG_VERSION, e);
+        }
+        // Lincheck does not meet all of them by itself: it passes over a field updater.
+        List<Class<?>> atomics = Arrays.<Class<?>>stream(
+                        agent.getInstrumentation().getAllLoadedClasses())
+                .filter(type -> type.getName().startsWith(ATOMIC) && !type.isHidden())
+                .toList();
+        atomics.forEach(type -> agent.getInstrumentedClasses().add(type.getName()));
+        agent.retransformClasses(atomics);
+    }
+
+    @Override
+    public boolean shouldTransform(String type) {
+        return type.startsWith(ATOMIC) || usual.shouldTransform(type);
+    }
+
+    /** The other methods must stay as they are, because the code that Lincheck adds calls them. */
+    @Override
+    public TransformationConfiguration getMethodConfiguration(String type, String method, String descriptor) {
+        boolean isWatched = !type.startsWith(ATOMIC)
+                || type.matches(".*Atomic(Stamped|Markable)Reference.*")
+                || method.matches("(update|accumulate)AndGet|getAnd(Update|Accumulate)|compareAndExchange.*|.*Value");
+        return isWatched ? usual.getMethodConfiguration(type, method, descriptor) : new TransformationConfiguration();
+    }
+}
