@@ -38,6 +38,10 @@ final class WatchedClasses {
     void add(List<Object> objects) {
         for (Object object : objects) {
             used.add(object.getClass());
+            if (!Unwatched.isOfJdk(object.getClass())) {
+                // It does not see a constructor that is called by a method reference.
+                agent.ensureClassHierarchyIsTransformed(object.getClass());
+            }
             Unwatched.behind(object).ifPresent(agent::ensureObjectIsTransformed);
         }
     }
@@ -75,7 +79,10 @@ final class WatchedClasses {
         return failed.stream().map(Class::getSimpleName).toList();
     }
 
-    /** Lincheck also changes the test class around the code, and its superclasses. The methods of a lambda are in the class that has made it. */
+    /**
+     * Lincheck also changes the test class around the code, and its superclasses. Such a class matters if the code has an
+     * instance of it, or one of its lambdas.
+     */
     private boolean onlyEncloses(Class<?> outer) {
         return verified.stream()
                         .map(Class::getEnclosingClass)

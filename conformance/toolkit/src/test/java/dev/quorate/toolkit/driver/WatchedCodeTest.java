@@ -204,6 +204,19 @@ class WatchedCodeTest {
         }));
     }
 
+    @Test
+    void aRaceInAnObjectFromAConstructorReferenceIsFound() {
+        assertHas(RACE, failure(counter(), () -> {
+            Supplier<Unlocked> factory = Unlocked::new;
+            AtomicReference<Unlocked> lazy = new AtomicReference<>();
+            Runnable inc = () -> {
+                lazy.compareAndSet(null, factory.get());
+                lazy.get().run();
+            };
+            return new Actions(inc, () -> lazy.get() == null ? 0 : lazy.get().getAsInt());
+        }));
+    }
+
     /** Such a reference throws an exception if it is asked for its target. */
     @Test
     void codeMayHaveACleaner() {
