@@ -27,10 +27,12 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
@@ -204,17 +206,27 @@ class WatchedCodeTest {
         }));
     }
 
+    static final class Entry {
+        private final AtomicInteger hits = new AtomicInteger();
+
+        Entry(String key) {}
+
+        synchronized void hit() {
+            hits.updateAndGet(_ -> 1);
+        }
+    }
+
+    /** If Lincheck did not watch the entry, a switch inside its monitor would block both threads. */
     @Test
-    void aRaceInAnObjectFromAConstructorReferenceIsFound() {
-        assertHas(RACE, failure(counter(), () -> {
-            Supplier<Unlocked> factory = Unlocked::new;
-            AtomicReference<Unlocked> lazy = new AtomicReference<>();
-            Runnable inc = () -> {
-                lazy.compareAndSet(null, factory.get());
-                lazy.get().run();
-            };
-            return new Actions(inc, () -> lazy.get() == null ? 0 : lazy.get().getAsInt());
-        }));
+    void anObjectFromAConstructorReferenceIsWatched() {
+        // With this spec, the first race makes the entry.
+        Spec flag = spec(folder, "VARIABLE x\nInit == x = 0\nInc == x' = 1\nNext == Inc\n");
+        flag.underThreads().isFollowedBy(() -> {
+            Map<String, Entry> cache = new ConcurrentHashMap<>();
+            return new Actions(
+                    () -> cache.computeIfAbsent("key", Entry::new).hit(),
+                    () -> cache.isEmpty() ? 0 : cache.get("key").hits.get());
+        });
     }
 
     /** Such a reference throws an exception if it is asked for its target. */
