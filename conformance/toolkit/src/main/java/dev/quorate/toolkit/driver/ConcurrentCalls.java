@@ -196,6 +196,7 @@ final class ConcurrentCalls {
         public Scenarios(CTestConfiguration configuration, CTestStructure structure, RandomProvider random) {
             super(configuration, structure);
             WatchedAtomics.install();
+            current.watched.begin();
         }
 
         @Override
@@ -321,6 +322,7 @@ final class ConcurrentCalls {
             }
             tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
+            CallHook.clear();
             LINCHECK.release();
         }
     }
@@ -464,7 +466,7 @@ final class ConcurrentCalls {
             end();
             contest = new Contest(setting, left.next(), afterFailure, patience);
             executions = 0;
-            if (contest.rehearse(this::inspect)) {
+            if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));
                 return threads;
@@ -476,12 +478,6 @@ final class ConcurrentCalls {
             unwatched.addAll(watched.verify());
         }
         throw new Finished();
-    }
-
-    private void inspect(Object instance) {
-        List<Object> objects = Unwatched.reachable(instance);
-        unwatched.addAll(Unwatched.among(objects));
-        watched.add(objects);
     }
 
     /** Creates an instance, and takes it to the place of the race. Lincheck does not watch this, so it is fast. */

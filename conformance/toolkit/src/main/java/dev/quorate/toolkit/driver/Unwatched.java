@@ -3,6 +3,7 @@ package dev.quorate.toolkit.driver;
 import dev.quorate.checker.model.BadInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
+import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
@@ -42,10 +43,14 @@ final class Unwatched {
 
     private Unwatched() {}
 
-    /** The simple names of their classes. */
-    static Set<String> among(List<Object> objects) {
+    /**
+     * The simple names of the classes of those that an object leads to.
+     *
+     * @throws BadInputException if the class of a field cannot be loaded
+     */
+    static Set<String> in(Object root) {
         Set<String> found = new TreeSet<>();
-        for (Object object : objects) {
+        for (Object object : reachable(root)) {
             if (TYPES.stream().anyMatch(type -> type.isInstance(object))) {
                 found.add(nameInJdk(object.getClass()));
             } else if (object.getClass().getName().startsWith("it.unimi.dsi.fastutil.")) {
@@ -55,12 +60,7 @@ final class Unwatched {
         return found;
     }
 
-    /**
-     * An object, and all that its fields lead to.
-     *
-     * @throws BadInputException if the class of a field cannot be loaded
-     */
-    static List<Object> reachable(Object root) {
+    private static List<Object> reachable(Object root) {
         List<Object> found = new ArrayList<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> left = new ArrayDeque<>(List.of(root));
@@ -78,28 +78,20 @@ final class Unwatched {
         return found;
     }
 
-    /** The handler of a proxy, or the target of a soft or weak reference. Lincheck does not follow these. */
-    static Optional<Object> behind(Object object) {
-        return switch (object) {
-            case SoftReference<?> soft -> Optional.ofNullable(soft.get());
-            case WeakReference<?> weak -> Optional.ofNullable(weak.get());
-            case Proxy proxy
-            when Proxy.isProxyClass(proxy.getClass()) -> Optional.of(Proxy.getInvocationHandler(proxy));
-            default -> Optional.empty();
-        };
-    }
-
     private static String nameInJdk(Class<?> type) {
         return isOfJdk(type) ? type.getSimpleName() : nameInJdk(type.getSuperclass());
     }
 
-    private static Collection<?> parts(Object object) {
+    /** What an object refers to, as far as we may look. This can include null. */
+    static Collection<?> parts(Object object) {
         if (object instanceof Object[] array) {
             return Arrays.asList(array);
         } else if (object instanceof AtomicReference<?> reference) {
             return Collections.singleton(reference.get());
-        } else if (behind(object).isPresent()) {
-            return behind(object).stream().toList();
+        } else if (object instanceof SoftReference<?> || object instanceof WeakReference<?>) {
+            return Collections.singleton(((Reference<?>) object).get());
+        } else if (Proxy.isProxyClass(object.getClass())) {
+            return List.of(Proxy.getInvocationHandler(object));
         } else if (object instanceof Optional<?> optional) {
             return optional.stream().toList();
         } else if (isOfJdk(object.getClass())) {

@@ -9,9 +9,9 @@ import org.jetbrains.lincheck.jvm.agent.TransformationConfiguration;
 import org.jetbrains.lincheck.jvm.agent.TransformationProfile;
 
 /**
- * Lets Lincheck look into the methods of atomic variables that it does not know, such as {@code updateAndGet}. They consist
- * of those that it knows, such as {@code get} and {@code compareAndSet}. Otherwise, the other thread would never run
- * before them, and an object that they publish would still count as local to its thread.
+ * Lets Lincheck look into atomic variables. By itself, it knows only some of their methods, and only where watched code
+ * calls them. So the other thread would never run before {@code updateAndGet}, or before {@code x::incrementAndGet}, and
+ * an object that they publish would still count as local to its thread.
  *
  * @param usual what Lincheck watches by itself
  */
@@ -42,12 +42,8 @@ record WatchedAtomics(TransformationProfile usual) implements TransformationProf
         return type.startsWith(ATOMIC) || usual.shouldTransform(type);
     }
 
-    /** The other methods must stay as they are, because the code that Lincheck adds calls them. */
     @Override
     public TransformationConfiguration getMethodConfiguration(String type, String method, String descriptor) {
-        boolean isWatched = !type.startsWith(ATOMIC)
-                || type.matches(".*Atomic(Stamped|Markable)Reference.*")
-                || method.matches("(update|accumulate)AndGet|getAnd(Update|Accumulate)|compareAndExchange.*|.*Value");
-        return isWatched ? usual.getMethodConfiguration(type, method, descriptor) : new TransformationConfiguration();
+        return usual.getMethodConfiguration(type, method, descriptor);
     }
 }

@@ -251,13 +251,9 @@ class ThreadsTest {
         record Log(Map<String, List<StringBuilder>> lines, Object more) {}
         Log log =
                 new Log(Map.of("a", List.of(new StringBuilder())), new Object[] {null, "text", ByteBuffer.allocate(1)});
-        assertEquals(Set.of("HeapByteBuffer", "StringBuilder"), unwatchedIn(log));
-        assertEquals(Set.of("ByteArrayOutputStream"), unwatchedIn(Optional.of(new Bytes())));
-        assertEquals(Set.of("fastutil's collections"), unwatchedIn(List.of(new IntArrayList())));
-    }
-
-    private static Set<String> unwatchedIn(Object root) {
-        return Unwatched.among(Unwatched.reachable(root));
+        assertEquals(Set.of("HeapByteBuffer", "StringBuilder"), Unwatched.in(log));
+        assertEquals(Set.of("ByteArrayOutputStream"), Unwatched.in(Optional.of(new Bytes())));
+        assertEquals(Set.of("fastutil's collections"), Unwatched.in(List.of(new IntArrayList())));
     }
 
     static final class Bytes extends ByteArrayOutputStream {}

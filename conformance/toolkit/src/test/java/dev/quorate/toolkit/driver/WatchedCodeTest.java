@@ -23,9 +23,11 @@ import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
 import java.lang.ref.Cleaner;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +39,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Code under threads must not pass because Lincheck has not looked at it. */
 @Tag("long")
@@ -95,6 +101,20 @@ class WatchedCodeTest {
     void theOtherThreadMayRunBeforeAnAtomicUpdate() {
         counter().isFollowedBy(atomic(false));
         assertHas(RACE, failure(counter(), atomic(true)));
+    }
+
+    @Test
+    void theOtherThreadMayRunBeforeAReferenceToAnAtomicMethod() {
+        assertHas(RACE, failure(counter(), () -> {
+            AtomicInteger x = new AtomicInteger();
+            Runnable add = x::incrementAndGet;
+            Runnable racy = () -> {
+                if (x.get() < 3) {
+                    add.run();
+                }
+            };
+            return new Actions(racy, x::get);
+        }));
     }
 
     @Test
@@ -184,14 +204,17 @@ class WatchedCodeTest {
         }
     }
 
+    private static Object proxy(Object target) {
+        return Proxy.newProxyInstance(
+                target.getClass().getClassLoader(),
+                target.getClass().getInterfaces(),
+                (_, method, arguments) -> method.invoke(target, arguments));
+    }
+
     @Test
     void aRaceBehindAProxyIsFound() {
         assertHas(RACE, failure(counter(), () -> {
-            Unlocked target = new Unlocked();
-            Object proxy = Proxy.newProxyInstance(
-                    getClass().getClassLoader(),
-                    Unlocked.class.getInterfaces(),
-                    (_, method, arguments) -> method.invoke(target, arguments));
+            Object proxy = proxy(new Unlocked());
             return new Actions((Runnable) proxy, (IntSupplier) proxy);
         }));
     }
@@ -203,6 +226,69 @@ class WatchedCodeTest {
             return new Actions(
                     () -> soft.get().add(Math.min(soft.get().size(), 2)),
                     () -> soft.get().size());
+        }));
+    }
+
+    static final class Handler implements Consumer<int[]> {
+        @Override
+        public void accept(int[] x) {
+            inc(x);
+        }
+
+        static void inc(int[] x) {
+            x[0] = Math.min(x[0] + 1, 3);
+        }
+    }
+
+    static final class Helper {
+        static void inc(int[] x) {
+            Handler.inc(x);
+        }
+    }
+
+    /** Ways to a racy method whose class the calling code neither names nor has in a field. */
+    enum Route {
+        CALL,
+        BOUND_REFERENCE,
+        UNBOUND_REFERENCE,
+        STATIC_REFERENCE,
+        PROXY,
+        REFLECTION;
+
+        private static final Map<String, Consumer<int[]>> HANDLERS = new HashMap<>();
+
+        @SuppressWarnings({"unchecked", "UnnecessaryMethodReference"})
+        private Consumer<int[]> handler() throws NoSuchMethodException {
+            Consumer<int[]> handler = new Handler();
+            List<Consumer<int[]>> handlers = List.of(handler);
+            BiConsumer<Consumer<int[]>, int[]> accept = Consumer::accept;
+            Method inc = Handler.class.getDeclaredMethod("inc", int[].class);
+            return switch (this) {
+                case CALL -> handler;
+                case BOUND_REFERENCE -> handler::accept;
+                case UNBOUND_REFERENCE -> x -> accept.accept(handlers.getFirst(), x);
+                case STATIC_REFERENCE -> Helper::inc;
+                case PROXY -> (Consumer<int[]>) proxy(handler);
+                case REFLECTION ->
+                    x -> {
+                        try {
+                            inc.invoke(null, (Object) x);
+                        } catch (ReflectiveOperationException e) {
+                            throw new IllegalStateException(e);
+                        }
+                    };
+            };
+        }
+    }
+
+    /** Lincheck does not look into the value of a static field. */
+    @ParameterizedTest
+    @EnumSource
+    void aRaceInAHandlerInAStaticMapIsFound(Route route) throws NoSuchMethodException {
+        Route.HANDLERS.put("inc", route.handler());
+        assertHas(RACE, failure(counter(), () -> {
+            int[] x = {0};
+            return new Actions(() -> Route.HANDLERS.get("inc").accept(x), () -> x[0]);
         }));
     }
 
@@ -289,7 +375,7 @@ class WatchedCodeTest {
     @Test
     void aMethodThatIsTooLongForLincheckEndsUndecided() throws ReflectiveOperationException {
         Object held = withCalls("TooLongMethod", 1_000);
-        assertHas("cannot watch " + held.getClass().getName(), undecided(held));
+        assertHas("cannot watch " + held.getClass().getName(), undecided(() -> new Holding(held)));
     }
 
     @Test
@@ -299,7 +385,10 @@ class WatchedCodeTest {
         Object outer = withCalls("Outer", 1_000, nesting);
         Object inner = withCalls("Outer$Inner", 0, nesting);
         assertHas("races inside these are not seen: Outer", printed(counter(), () -> new Holding(inner)));
-        assertHas("cannot watch " + outer.getClass().getName(), undecided(new Object[] {inner, outer}));
+        assertHas("cannot watch " + outer.getClass().getName(), undecided(() -> {
+            AtomicInteger x = new AtomicInteger();
+            return new Actions(() -> x.updateAndGet(old -> inner.equals(outer) ? 0 : Math.min(old + 1, 3)), x::get);
+        }));
     }
 
     static final class Rejected {}
@@ -322,14 +411,14 @@ class WatchedCodeTest {
         Instrumentation jvm = ByteBuddyAgent.install();
         jvm.addTransformer(breaking, true);
         try {
-            assertHas("the JVM rejects a class", undecided(new Rejected()));
+            assertHas("the JVM rejects a class", undecided(() -> new Holding(new Rejected())));
         } finally {
             jvm.removeTransformer(breaking);
         }
     }
 
-    private String undecided(Object held) {
-        return assertThrows(BadInputException.class, () -> counter().isFollowedBy(() -> new Holding(held)))
+    private String undecided(Supplier<?> code) {
+        return assertThrows(BadInputException.class, () -> counter().isFollowedBy(code))
                 .getMessage();
     }
 }
