@@ -91,6 +91,10 @@ final class ConcurrentCalls {
     private static final Pattern NOT_OPEN =
             Pattern.compile("module (\\S+) does not \"opens (\\S+)\" to unnamed module");
 
+    /** Logs do not change a result, and take long to watch. Some also take locks that Lincheck does not see. */
+    private static final Pattern LOGGING = Pattern.compile(
+            "java\\.util\\.logging\\.\\w*Handler|(org\\.slf4j|ch\\.qos\\.logback|org\\.apache\\.logging\\.log4j)\\..*");
+
     /** Is free when the thread of the last check has left Lincheck, which may be long after we have given up on it. */
     private static final Semaphore LINCHECK = new Semaphore(1);
 
@@ -101,6 +105,7 @@ final class ConcurrentCalls {
     private final String title;
     private final Races races;
     private final WatchedClasses watched;
+    private final Libraries libraries;
     private final List<Race> best;
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
@@ -119,6 +124,9 @@ final class ConcurrentCalls {
 
     /** Whether Lincheck has taken a loop for a spin, although its thread had nothing to wait for. */
     private boolean hasLongLoop;
+
+    /** If the code calls a library, all passes are made twice: at first without switches in there, then with them. */
+    private boolean switchesInLibraries;
 
     /** The calls of the current race, as Lincheck got them. */
     private List<List<Actor>> threads;
@@ -161,6 +169,7 @@ final class ConcurrentCalls {
         this.setting = setting;
         this.title = title;
         watched = new WatchedClasses(setting.code().name());
+        libraries = new Libraries(setting.code().loader());
         races = new Races(setting.moves(), reached);
         best = races.best(MOST_RACES, kind -> kind != Races.Kind.DISABLED);
     }
@@ -193,14 +202,20 @@ final class ConcurrentCalls {
 
     /** Gives Lincheck one race after the other. */
     public static final class Scenarios extends ExecutionGenerator {
+        private boolean hasBegun;
+
         public Scenarios(CTestConfiguration configuration, CTestStructure structure, RandomProvider random) {
             super(configuration, structure);
-            WatchedAtomics.install();
-            current.watched.begin();
         }
 
         @Override
         public ExecutionScenario nextExecution() {
+            // Not in the constructor, whose exceptions Lincheck wraps.
+            if (!hasBegun) {
+                hasBegun = true;
+                WatchedJdk.install();
+                current.watched.begin();
+            }
             return new ExecutionScenario(List.of(), current.next(), List.of(), null);
         }
     }
@@ -227,6 +242,10 @@ final class ConcurrentCalls {
         if (!isReflectionNative()) {
             throw new BadInputException("underThreads() would miss races: start this JVM with"
                     + " -Djdk.reflect.useNativeAccessorOnly=true, for example in Surefire's argLine");
+        }
+        if (Boolean.getBoolean("lincheck.instrumentAllClasses")) {
+            // Lincheck then keeps no list of its classes, so we could not tell if it has failed to change one.
+            throw new BadInputException("underThreads() does not work with -Dlincheck.instrumentAllClasses=true");
         }
         // Otherwise, it warns about each record that it cannot look into.
         System.getProperties().putIfAbsent("lincheck.logLevel", "ERROR");
@@ -315,16 +334,24 @@ final class ConcurrentCalls {
 
     private void tryRaces() {
         try {
-            tryRaces(best, OVER_STATES);
-            tryRaces(best, OVER_INSTRUCTIONS);
-            if (hasLongLoop) {
-                tryRaces(best, OVER_LONG_LOOPS);
+            makePasses();
+            if (libraries.wereCalled()) {
+                switchesInLibraries = true;
+                makePasses();
             }
-            tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
         } finally {
             CallHook.clear();
             LINCHECK.release();
         }
+    }
+
+    private void makePasses() {
+        tryRaces(best, OVER_STATES);
+        tryRaces(best, OVER_INSTRUCTIONS);
+        if (hasLongLoop) {
+            tryRaces(best, OVER_LONG_LOOPS);
+        }
+        tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
     }
 
     private void tryRaces(List<Race> chosen, Pass pass) {
@@ -384,15 +411,7 @@ final class ConcurrentCalls {
         left = chosen.iterator();
         budget = interleavings + pass.budget;
         try {
-            withTrueHashCodes(new ModelCheckingOptions())
-                    // They take locks that Lincheck does not see, so a switch in there blocks both threads.
-                    .addGuarantee(forClasses(name -> name.matches("java\\.util\\.logging\\.\\w*Handler"))
-                            .allMethods()
-                            .ignore())
-                    // Lincheck does not know these methods, and they have no Java code to look into.
-                    .addGuarantee(forClasses(name -> name.startsWith("java.lang.invoke.VarHandle"))
-                            .methods(name -> name.startsWith("getAndBitwise"))
-                            .treatAsAtomic())
+            withTrueHashCodes(guarantees())
                     .iterations(Integer.MAX_VALUE)
                     .invocationsPerIteration(pass.each)
                     .executionGenerator(Scenarios.class)
@@ -435,6 +454,19 @@ final class ConcurrentCalls {
             }
             throw new ConformanceError("\n" + story(beforeThreads.getMessage(), List.of()), beforeThreads.getCause());
         }
+    }
+
+    /** Where the threads do not switch. The first guarantee that fits a call applies. */
+    private ModelCheckingOptions guarantees() {
+        ModelCheckingOptions options = new ModelCheckingOptions()
+                .addGuarantee(forClasses(name -> LOGGING.matcher(name).matches())
+                        .allMethods()
+                        .ignore())
+                // Lincheck does not know these methods, and they have no Java code to look into.
+                .addGuarantee(forClasses(name -> name.startsWith("java.lang.invoke.VarHandle"))
+                        .methods(name -> name.startsWith("getAndBitwise"))
+                        .treatAsAtomic());
+        return switchesInLibraries ? options : options.addGuarantee(libraries.withoutSwitches());
     }
 
     /** Lincheck reads all objects that the code can reach. It fails at a lambda of the JDK, as in a {@code Pattern}. */

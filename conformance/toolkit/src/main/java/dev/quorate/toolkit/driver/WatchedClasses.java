@@ -8,16 +8,17 @@ import java.lang.classfile.constantpool.InvokeDynamicEntry;
 import java.lang.classfile.constantpool.LoadableConstantEntry;
 import java.lang.classfile.constantpool.MethodHandleEntry;
 import java.lang.classfile.constantpool.PoolEntry;
-import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jetbrains.lincheck.jvm.agent.InstrumentationStrategy;
+import java.util.stream.Stream;
 import org.jetbrains.lincheck.jvm.agent.LincheckClassFileTransformer;
 import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 
@@ -55,63 +56,71 @@ final class WatchedClasses {
      * part in a call.
      */
     void begin() {
-        if (agent.getInstrumentationStrategy() != InstrumentationStrategy.LAZY) {
-            // It then keeps no list of classes that we could verify.
-            throw new BadInputException("underThreads() does not work with -Dlincheck.instrumentAllClasses=true");
-        }
         shown.clear();
         CallHook.set(agent.getInstrumentation(), (receiver, arguments) -> {
-            show(receiver);
+            Set<Object> opened = Collections.newSetFromMap(new IdentityHashMap<>(0));
+            show(receiver, opened);
             for (Object argument : arguments) {
-                show(argument);
+                show(argument, opened);
             }
         });
     }
 
     /** Nobody can watch the inside of a lambda's class, a proxy or reflection. So this also shows what they may call. */
-    private void show(Object object) {
+    private void show(Object object, Set<Object> opened) {
         if (object == null) {
             return;
         }
         Class<?> type = object.getClass();
-        boolean isLambda = type.isHidden() && type.getName().contains(LAMBDA);
-        if (showClass(type) && isLambda) {
-            referencedBy(type).forEach(this::showClass);
-        }
+        show(type);
         if (object instanceof Executable called) {
-            showClass(called.getDeclaringClass());
-        } else if (isLambda || Proxy.isProxyClass(type)) {
-            Unwatched.parts(object).forEach(this::show);
+            show(called.getDeclaringClass());
+        } else if ((isLambda(type) || Proxy.isProxyClass(type)) && opened.add(object)) {
+            Unwatched.parts(object).forEach(part -> show(part, opened));
         }
     }
 
-    /** @return whether it is new to this check */
-    private boolean showClass(Class<?> type) {
-        boolean isNew = shown.add(type);
-        if (isNew) {
-            used.add(type);
-            agent.ensureClassHierarchyIsTransformed(type);
+    private void show(Class<?> type) {
+        if (!shown.add(type)) {
+            return;
         }
-        return isNew;
+        used.add(type);
+        if (!isLambda(type)) {
+            agent.ensureClassHierarchyIsTransformed(type);
+            return;
+        }
+        // Lincheck would look for the class around it only in its own class loader.
+        String host = type.getName().substring(0, type.getName().indexOf(LAMBDA));
+        showLoaded(Set.of(host));
+        Arrays.stream(type.getInterfaces()).forEach(this::show);
+        byte[] hostFile = transformer.getTransformedClassesCache().get(host);
+        if (hostFile != null) {
+            // A class that is not loaded yet cannot be the target of this lambda.
+            showLoaded(referenced(hostFile, type.getInterfaces()[0]));
+        }
+    }
+
+    private void showLoaded(Set<String> names) {
+        loaded().filter(type -> names.contains(type.getName())).forEach(this::show);
+    }
+
+    private Stream<Class<?>> loaded() {
+        return Arrays.stream(agent.getInstrumentation().getAllLoadedClasses());
+    }
+
+    private static boolean isLambda(Class<?> type) {
+        return type.isHidden() && type.getName().contains(LAMBDA);
     }
 
     /**
-     * The classes whose static methods or constructors a lambda may refer to. Its own class file is not available, so these
-     * are all that the class around it turns into the same interface.
+     * The names of the classes whose methods or constructors a class turns into instances of an interface. A lambda does not
+     * tell which of them it calls.
      */
-    private List<Class<?>> referencedBy(Class<?> lambda) {
-        String name = lambda.getName();
-        byte[] host = transformer.getTransformedClassesCache().get(name.substring(0, name.indexOf(LAMBDA)));
-        if (host == null) {
-            return List.of();
-        }
+    private static Set<String> referenced(byte[] classFile, Class<?> implemented) {
         Set<String> names = new HashSet<>();
-        for (PoolEntry entry : ClassFile.of().parse(host).constantPool()) {
+        for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
             if (entry instanceof InvokeDynamicEntry site
-                    && site.typeSymbol()
-                            .returnType()
-                            .descriptorString()
-                            .equals(lambda.getInterfaces()[0].descriptorString())) {
+                    && site.typeSymbol().returnType().descriptorString().equals(implemented.descriptorString())) {
                 for (LoadableConstantEntry argument : site.bootstrap().arguments()) {
                     if (argument instanceof MethodHandleEntry target) {
                         names.add(target.reference().owner().asInternalName().replace('/', '.'));
@@ -119,10 +128,7 @@ final class WatchedClasses {
                 }
             }
         }
-        // If one of them is not loaded yet, then it is not the target of this lambda.
-        return Arrays.<Class<?>>stream(agent.getInstrumentation().getAllLoadedClasses())
-                .filter(type -> names.contains(type.getName()))
-                .toList();
+        return names;
     }
 
     /**
@@ -132,9 +138,8 @@ final class WatchedClasses {
      * @throws BadInputException if it cannot watch another one
      */
     List<String> verify() {
-        Instrumentation jvm = agent.getInstrumentation();
-        Class<?>[] met = Arrays.<Class<?>>stream(jvm.getAllLoadedClasses())
-                .filter(type -> agent.getInstrumentedClasses().contains(type.getName()) && verified.add(type))
+        Class<?>[] met = loaded().filter(
+                        type -> agent.getInstrumentedClasses().contains(type.getName()) && verified.add(type))
                 .toArray(Class<?>[]::new);
         List<Class<?>> failed =
                 Arrays.stream(met).filter(type -> !isRewritten(type)).toList();
@@ -148,7 +153,7 @@ final class WatchedClasses {
         }
         try {
             // Lincheck does not tell us if the JVM rejects a class. So we pass them to the JVM again.
-            jvm.retransformClasses(met);
+            agent.getInstrumentation().retransformClasses(met);
         } catch (UnmodifiableClassException | LinkageError | UnsupportedOperationException | InternalError e) {
             throw new BadInputException(
                     "underThreads() cannot judge %s: the JVM rejects a class that Lincheck has changed (%s)"

@@ -8,8 +8,12 @@ import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.checker.model.BadInputException;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
@@ -28,6 +32,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +49,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import net.bytebuddy.agent.ByteBuddyAgent;
+import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -290,6 +296,63 @@ class WatchedCodeTest {
             int[] x = {0};
             return new Actions(() -> Route.HANDLERS.get("inc").accept(x), () -> x[0]);
         }));
+    }
+
+    @Test
+    void aRaceInAListenerThatAnInheritedForEachCallsIsFound() {
+        assertHas(RACE, failure(counter(), () -> {
+            Unlocked listener = new Unlocked();
+            SoftReference<Set<Runnable>> listeners = new SoftReference<>(new LinkedHashSet<>(List.of(listener)));
+            SoftReference<IntSupplier> value = new SoftReference<>(listener);
+            return new Actions(
+                    () -> listeners.get().forEach(Runnable::run),
+                    () -> value.get().getAsInt());
+        }));
+    }
+
+    @Test
+    void theManyReadsOfALibraryDoNotHideARace() {
+        assertHas(RACE, failure(counter(), () -> {
+            ArrayNode row = JsonNodeFactory.instance.arrayNode();
+            ArrayNode table = row.arrayNode();
+            ArrayNode same = row.arrayNode();
+            for (int i = 0; i < 12; i++) {
+                row.add(i);
+            }
+            for (int i = 0; i < 12; i++) {
+                table.add(row.deepCopy());
+                same.add(row.deepCopy());
+            }
+            Unlocked counter = new Unlocked();
+            Runnable inc = () -> {
+                assertEquals(table, same);
+                counter.run();
+                assertEquals(table, same);
+            };
+            return new Actions(inc, counter);
+        }));
+    }
+
+    @Test
+    void aRaceBetweenCallsOfALibraryIsFound() {
+        assertHas(RACE, failure(counter(), () -> {
+            ObjectNode node = JsonNodeFactory.instance.objectNode().put("x", 0);
+            return new Actions(
+                    () -> node.put("x", Math.min(node.get("x").asInt() + 1, 3)),
+                    () -> node.get("x").asInt());
+        }));
+    }
+
+    @Test
+    void theOptionToWatchAllClassesIsRefused() {
+        // Lincheck reads the option when its class is initialized, and would keep it for the other tests.
+        var _ = LincheckInstrumentation.INSTANCE;
+        System.setProperty("lincheck.instrumentAllClasses", "true");
+        try {
+            assertHas("does not work with -Dlincheck.instrumentAllClasses", undecided(() -> new Holding("")));
+        } finally {
+            System.clearProperty("lincheck.instrumentAllClasses");
+        }
     }
 
     static final class Entry {
