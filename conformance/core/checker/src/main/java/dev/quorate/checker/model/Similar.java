@@ -10,7 +10,8 @@ public final class Similar {
     /** A question to append to a message, such as {@code  (did you mean "Node"?)}; empty if no name is similar. */
     public static String to(String name, Collection<String> names) {
         return names.stream()
-                .filter(other -> distance(name, other) <= Math.max(1, name.length() / 3))
+                // All names of one letter differ in only one letter.
+                .filter(other -> distance(name, other) <= (name.length() == 1 ? 0 : Math.max(1, name.length() / 3)))
                 .min(Comparator.<String>comparingInt(other -> distance(name, other))
                         .thenComparing(Comparator.naturalOrder()))
                 .map(other -> " (did you mean \"" + other + "\"?)")
