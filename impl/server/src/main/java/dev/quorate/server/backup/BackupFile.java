@@ -61,6 +61,16 @@ public final class BackupFile {
         }
     }
 
+    /** Whether a file begins as a backup does. The rest may be damaged. */
+    public static boolean looksLikeOne(Path file) throws IOException {
+        try (InputStream disk = Files.newInputStream(file);
+                DataInputStream in = new DataInputStream(new GZIPInputStream(disk))) {
+            return in.readInt() == Backup.MAGIC;
+        } catch (EOFException | ZipException e) {
+            return false;
+        }
+    }
+
     /** When an intact backup was written, by the clock of its writer. Earlier formats do not say. */
     public static Optional<Instant> writtenAt(Path file) throws IOException {
         try (InputStream disk = Files.newInputStream(file);

@@ -153,6 +153,9 @@ class BackupFileTest {
             assertRefused("its folder does not exist", site.admin(2, "snapshot", "save", folder.resolve("a/b")));
             assertRefused("no answer", site.admin(3, "snapshot", "save", file, "--timeout", "1s"));
             assertEquals(List.of("backup"), names());
+            Path notes = Files.writeString(folder.resolve("notes"), "not to be lost");
+            assertRefused("is not a backup", site.admin(2, "snapshot", "save", notes));
+            assertEquals("not to be lost", Files.readString(notes));
             site.restore(0, file);
             assertRefused("exists already", site.restore(2, file));
         }
