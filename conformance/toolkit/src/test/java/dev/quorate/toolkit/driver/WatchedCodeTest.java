@@ -27,6 +27,7 @@ import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
 import java.lang.ref.Cleaner;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -210,11 +211,16 @@ class WatchedCodeTest {
         }
     }
 
+    private record Forwarding(Object target) implements InvocationHandler {
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+            return method.invoke(target, arguments);
+        }
+    }
+
     private static Object proxy(Object target) {
         return Proxy.newProxyInstance(
-                target.getClass().getClassLoader(),
-                target.getClass().getInterfaces(),
-                (_, method, arguments) -> method.invoke(target, arguments));
+                target.getClass().getClassLoader(), target.getClass().getInterfaces(), new Forwarding(target));
     }
 
     @Test
