@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares every picture of every scenario, and of the solution of every puzzle, with its run. */
-@Tag("long")
+@Tag("full")
 class FramesTest {
     @TempDir
     private Path folder;

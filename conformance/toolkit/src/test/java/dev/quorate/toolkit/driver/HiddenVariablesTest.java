@@ -257,6 +257,7 @@ class HiddenVariablesTest {
     }
 
     @Test
+    @Tag("full")
     void aRaceThatShowsOnlyAfterAGuessDoesNotPass() {
         class Auction {
             record State(Set<Integer> bids, List<Integer> sold) {}

@@ -484,6 +484,7 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
     void aCallThatWaitsForTheClockIsNotRacedWhereItIsDisabled() {
         class Latch {
             record State(long left) {}
@@ -571,6 +572,7 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
     void aLongLoopDoesNotHideARaceBeforeIt() {
         class Sweeping {
             private final UnlockedCounter counter = new UnlockedCounter();
@@ -641,6 +643,7 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
     void aLongLoopDoesNotLeaveALockBehind() {
         Lock shared = new ReentrantLock();
         class Summing {
@@ -948,6 +951,7 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
     void aThreadIsNotBlamedForReleasingWhatItWasRefused() {
         class Pool {
             record State(Set<Integer> held, int used) {}
@@ -1404,6 +1408,7 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
     void onlyOneThreadMayBeToldThatItHasWon() {
         class Throwing extends Ticket {
             void take() {

@@ -448,6 +448,7 @@ class WatchedCodeTest {
     }
 
     @Test
+    @Tag("full")
     void suchAMethodInAnEnclosingClassIsOnlyNamed() throws ReflectiveOperationException {
         ClassElement nesting = InnerClassesAttribute.of(InnerClassInfo.of(
                 named("Outer$Inner"), Optional.of(named("Outer")), Optional.of("Inner"), ClassFile.ACC_STATIC));

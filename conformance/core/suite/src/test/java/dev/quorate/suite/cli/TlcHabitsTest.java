@@ -49,7 +49,7 @@ class TlcHabitsTest {
                 .assertEnds(0, "never fired: the next-state relation");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aCycleIsFoundInAModelThatNeverEnds() {
         String spec = """
@@ -117,7 +117,7 @@ class TlcHabitsTest {
                 .assertEnds(3, "--tla2tools");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void tlcPrintsTheCycleOfAGraphThatIsLargerThanItsCache() {
         box.model("""
@@ -302,7 +302,7 @@ Spec == n = 0 /\\ n = ndJsonDeserialize("n.ndjson")[1] /\\ [][n' = n]_n""", "SPE
                 .assertEnds(2, "the first line of the log");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aModelThatFillsTheHeapLeavesTheOthersTheirVerdicts() throws IOException {
         box.model(
@@ -317,7 +317,7 @@ Spec == n = 0 /\\ n = ndJsonDeserialize("n.ndjson")[1] /\\ [][n' = n]_n""", "SPE
     }
 
     /** The states of the first fit into the heap if they share their parts. Those of the second never do. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"0, state after step 600", "Len(x), too large to be explained"})
     void aLongCounterexampleKeepsItsVerdict(String field, String told) throws IOException {
