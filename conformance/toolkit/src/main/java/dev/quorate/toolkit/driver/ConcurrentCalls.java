@@ -91,9 +91,15 @@ final class ConcurrentCalls {
     private static final Pattern NOT_OPEN =
             Pattern.compile("module (\\S+) does not \"opens (\\S+)\" to unnamed module");
 
-    /** Logs do not change a result, and take long to watch. Some also take locks that Lincheck does not see. */
-    private static final Pattern LOGGING = Pattern.compile(
-            "java\\.util\\.logging\\.\\w*Handler|(org\\.slf4j|ch\\.qos\\.logback|org\\.apache\\.logging\\.log4j)\\..*");
+    /** The packages of the usual loggers. */
+    private static final Pattern LOGGERS =
+            Pattern.compile("(java\\.util\\.logging|ch\\.qos\\.logback|org\\.apache\\.logging\\.log4j)\\.");
+
+    /**
+     * Their methods that write a line. These take long to watch, and have locks and threads that Lincheck does not see. The
+     * methods before them are watched, because they call the code's lambdas.
+     */
+    private static final String[] LOG_WRITERS = {"doLog", "publish", "callAppenders", "logMessageSafely"};
 
     /** Is free when the thread of the last check has left Lincheck, which may be long after we have given up on it. */
     private static final Semaphore LINCHECK = new Semaphore(1);
@@ -105,7 +111,7 @@ final class ConcurrentCalls {
     private final String title;
     private final Races races;
     private final WatchedClasses watched;
-    private final Libraries libraries;
+    private final Libraries libraries = new Libraries();
     private final List<Race> best;
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
@@ -125,7 +131,7 @@ final class ConcurrentCalls {
     /** Whether Lincheck has taken a loop for a spin, although its thread had nothing to wait for. */
     private boolean hasLongLoop;
 
-    /** If the code calls a library, all passes are made twice: at first without switches in there, then with them. */
+    /** If the code calls a library, all passes are made twice: at first with few switches in there, then with all. */
     private boolean switchesInLibraries;
 
     /** The calls of the current race, as Lincheck got them. */
@@ -169,7 +175,6 @@ final class ConcurrentCalls {
         this.setting = setting;
         this.title = title;
         watched = new WatchedClasses(setting.code().name());
-        libraries = new Libraries(setting.code().loader());
         races = new Races(setting.moves(), reached);
         best = races.best(MOST_RACES, kind -> kind != Races.Kind.DISABLED);
     }
@@ -213,8 +218,7 @@ final class ConcurrentCalls {
             // Not in the constructor, whose exceptions Lincheck wraps.
             if (!hasBegun) {
                 hasBegun = true;
-                WatchedJdk.install();
-                current.watched.begin();
+                current.beginCheck();
             }
             return new ExecutionScenario(List.of(), current.next(), List.of(), null);
         }
@@ -335,12 +339,12 @@ final class ConcurrentCalls {
     private void tryRaces() {
         try {
             makePasses();
-            if (libraries.wereCalled()) {
+            if (libraries.hasSkipped()) {
                 switchesInLibraries = true;
                 makePasses();
             }
         } finally {
-            CallHook.clear();
+            Hooks.clear();
             LINCHECK.release();
         }
     }
@@ -411,7 +415,14 @@ final class ConcurrentCalls {
         left = chosen.iterator();
         budget = interleavings + pass.budget;
         try {
-            withTrueHashCodes(guarantees())
+            withTrueHashCodes(new ModelCheckingOptions())
+                    .addGuarantee(forClasses(name -> LOGGERS.matcher(name).lookingAt())
+                            .methods(LOG_WRITERS)
+                            .ignore())
+                    // Lincheck does not know these methods, and they have no Java code to look into.
+                    .addGuarantee(forClasses(name -> name.startsWith("java.lang.invoke.VarHandle"))
+                            .methods(name -> name.startsWith("getAndBitwise"))
+                            .treatAsAtomic())
                     .iterations(Integer.MAX_VALUE)
                     .invocationsPerIteration(pass.each)
                     .executionGenerator(Scenarios.class)
@@ -456,19 +467,6 @@ final class ConcurrentCalls {
         }
     }
 
-    /** Where the threads do not switch. The first guarantee that fits a call applies. */
-    private ModelCheckingOptions guarantees() {
-        ModelCheckingOptions options = new ModelCheckingOptions()
-                .addGuarantee(forClasses(name -> LOGGING.matcher(name).matches())
-                        .allMethods()
-                        .ignore())
-                // Lincheck does not know these methods, and they have no Java code to look into.
-                .addGuarantee(forClasses(name -> name.startsWith("java.lang.invoke.VarHandle"))
-                        .methods(name -> name.startsWith("getAndBitwise"))
-                        .treatAsAtomic());
-        return switchesInLibraries ? options : options.addGuarantee(libraries.withoutSwitches());
-    }
-
     /** Lincheck reads all objects that the code can reach. It fails at a lambda of the JDK, as in a {@code Pattern}. */
     private void refuseIfNotOpen(Throwable failed) {
         Matcher closed = NOT_OPEN.matcher(String.valueOf(failed.getMessage()));
@@ -490,6 +488,17 @@ final class ConcurrentCalls {
         return options.addGuarantee(forClasses(name -> name.startsWith("java.util."))
                 .methods("hash", "hashCode", "probe")
                 .ignore());
+    }
+
+    private void beginCheck() {
+        WatchedJdk.install();
+        watched.beginCheck();
+        Hooks.set(
+                (receiver, arguments) -> {
+                    watched.beforeCall(receiver, arguments);
+                    libraries.beforeCall(receiver);
+                },
+                () -> !switchesInLibraries && libraries.skipsSwitch());
     }
 
     /** The calls of the two threads in the next race. */
@@ -525,6 +534,7 @@ final class ConcurrentCalls {
             throw e;
         }
         before = List.copyOf(run.events());
+        libraries.beginExecution(run.instance());
         return run.instance();
     }
 

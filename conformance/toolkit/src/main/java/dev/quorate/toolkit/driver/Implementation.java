@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -141,10 +140,6 @@ final class Implementation {
     /** The simple name of the class. */
     String name() {
         return type.getSimpleName();
-    }
-
-    ClassLoader loader() {
-        return Objects.requireNonNullElse(type.getClassLoader(), ClassLoader.getSystemClassLoader());
     }
 
     /** The names of the variables that the code does not show. */

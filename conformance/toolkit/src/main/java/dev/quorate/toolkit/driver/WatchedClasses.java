@@ -40,7 +40,7 @@ final class WatchedClasses {
     /** The classes of the objects in the threads' calls. Threads that Lincheck has given up on may run at once. */
     private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
 
-    /** Those of the current check. Lincheck forgets all classes after a check. */
+    /** Those of the current check. */
     private final Set<Class<?>> shown = ConcurrentHashMap.newKeySet();
 
     private final String code;
@@ -50,20 +50,21 @@ final class WatchedClasses {
         this.code = code;
     }
 
-    /**
-     * Begins a check. By itself, Lincheck watches the classes of the objects that it finds in the code's fields, and those
-     * that watched code names. It would miss a handler in a static map, for example. So we show it each object that takes
-     * part in a call.
-     */
-    void begin() {
+    /** Lincheck forgets all classes after a check. */
+    void beginCheck() {
         shown.clear();
-        CallHook.set(agent.getInstrumentation(), (receiver, arguments) -> {
-            Set<Object> opened = Collections.newSetFromMap(new IdentityHashMap<>(0));
-            show(receiver, opened);
-            for (Object argument : arguments) {
-                show(argument, opened);
-            }
-        });
+    }
+
+    /**
+     * By itself, Lincheck watches the classes of the objects that it finds in the code's fields, and those that watched code
+     * names. It would miss a handler in a static map, for example. So we show it each object that takes part in a call.
+     */
+    void beforeCall(Object receiver, Object[] arguments) {
+        Set<Object> opened = Collections.newSetFromMap(new IdentityHashMap<>(0));
+        show(receiver, opened);
+        for (Object argument : arguments) {
+            show(argument, opened);
+        }
     }
 
     /** Nobody can watch the inside of a lambda's class, a proxy or reflection. So this also shows what they may call. */

@@ -49,6 +49,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 import org.junit.jupiter.api.Tag;
@@ -317,7 +318,7 @@ class WatchedCodeTest {
     }
 
     @Test
-    void theManyReadsOfALibraryDoNotHideARace() {
+    void theManyReadsOfALibraryDoNotHideARaceInItsCallback() {
         assertHas(RACE, failure(counter(), () -> {
             ArrayNode row = JsonNodeFactory.instance.arrayNode();
             ArrayNode table = row.arrayNode();
@@ -335,17 +336,36 @@ class WatchedCodeTest {
                 counter.run();
                 assertEquals(table, same);
             };
-            return new Actions(inc, counter);
+            ObjectNode once = row.objectNode().putNull("key");
+            return new Actions(() -> once.forEachEntry((_, _) -> inc.run()), counter);
         }));
     }
 
     @Test
-    void aRaceBetweenCallsOfALibraryIsFound() {
+    void aRaceInsideOneCallOfALibraryIsFound() {
         assertHas(RACE, failure(counter(), () -> {
-            ObjectNode node = JsonNodeFactory.instance.objectNode().put("x", 0);
-            return new Actions(
-                    () -> node.put("x", Math.min(node.get("x").asInt() + 1, 3)),
-                    () -> node.get("x").asInt());
+            ArrayNode list = JsonNodeFactory.instance.arrayNode();
+            AtomicInteger calls = new AtomicInteger();
+            Runnable inc = () -> {
+                if (calls.incrementAndGet() <= 3) {
+                    list.addNull();
+                }
+            };
+            return new Actions(inc, list::size);
+        }));
+    }
+
+    @Test
+    void aRaceInALambdaThatALoggerCallsIsFound() {
+        Logger log = Logger.getAnonymousLogger();
+        log.setUseParentHandlers(false);
+        assertHas(RACE, failure(counter(), () -> {
+            Unlocked counter = new Unlocked();
+            Supplier<String> message = () -> {
+                counter.run();
+                return "inc";
+            };
+            return new Actions(() -> log.info(message), counter);
         }));
     }
 
