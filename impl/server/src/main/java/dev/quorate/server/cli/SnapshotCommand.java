@@ -86,14 +86,7 @@ final class SnapshotCommand {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new UsageException("cannot write " + file + ": it is not a file");
         } else if (from == null) {
-            return options.with(client -> attempt(() -> {
-                // A script may have made an empty file to reserve the name.
-                if (Files.exists(file) && Files.size(file) > 0 && !BackupFile.looksLikeOne(file)) {
-                    throw new UsageException(
-                            "cannot write " + file + ": it exists, and is not a backup; name a new file");
-                }
-                write(file, client::backup);
-            }));
+            return options.with(client -> attempt(() -> write(file, client::backup)));
         }
         return attempt(() -> {
             checkOutside(from, file);
@@ -110,6 +103,10 @@ final class SnapshotCommand {
     }
 
     private static void write(Path file, Contents contents) throws IOException {
+        // A script may have made an empty file to reserve the name.
+        if (Files.exists(file) && Files.size(file) > 0 && !BackupFile.looksLikeOne(file)) {
+            throw new UsageException("cannot write " + file + ": it exists, and is not a backup; name a new file");
+        }
         StringBuilder description = new StringBuilder();
         Draft.create(file, draft -> {
             try (FileChannel out = FileChannel.open(draft, CREATE_NEW, WRITE)) {

@@ -155,6 +155,7 @@ class BackupFileTest {
             assertEquals(List.of("backup"), names());
             Path notes = Files.writeString(folder.resolve("notes"), "not to be lost");
             assertRefused("is not a backup", site.admin(2, "snapshot", "save", notes));
+            assertRefused("is not a backup", Site.run(2, "snapshot", "save", "--from", file, notes));
             assertEquals("not to be lost", Files.readString(notes));
             site.restore(0, file);
             assertRefused("exists already", site.restore(2, file));
@@ -207,7 +208,7 @@ class BackupFileTest {
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void linksAreFollowed() throws IOException {
         Path file = lock(1);
-        Path far = Files.writeString(folder.resolve("far"), "an older backup");
+        Path far = Files.createFile(folder.resolve("far"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), far);
         Site.run(0, "snapshot", "save", "--from", file, link);
         assertTrue(Site.run(0, "snapshot", "verify", far).contains("1 key"));
