@@ -496,7 +496,7 @@ final class ConcurrentCalls {
         Hooks.set(
                 (receiver, arguments) -> {
                     watched.beforeCall(receiver, arguments);
-                    libraries.beforeCall(receiver);
+                    libraries.beforeCall();
                 },
                 () -> !switchesInLibraries && libraries.skipsSwitch());
     }

@@ -1,11 +1,14 @@
 package dev.quorate.toolkit.driver;
 
+import static java.lang.StackWalker.Option.DROP_METHOD_INFO;
+import static java.lang.StackWalker.Option.RETAIN_CLASS_REFERENCE;
+
 import java.lang.StackWalker.StackFrame;
 import java.security.CodeSource;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Lets the threads switch only once in each call from the user's own code, which is in a folder, to a library, which is in a
@@ -20,37 +23,33 @@ final class Libraries {
         USER
     }
 
-    /** @param index the place of the call in its method's bytecode */
-    private record CallSite(Class<?> caller, int index) {}
-
-    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    private static final StackWalker STACK = StackWalker.getInstance(Set.of(RETAIN_CLASS_REFERENCE, DROP_METHOD_INFO));
 
     private final Map<Class<?>, Origin> origins = new ConcurrentHashMap<>();
 
-    /** For each thread, the last call that has had its switch point. */
-    private final Map<Thread, CallSite> latest = new ConcurrentHashMap<>();
+    /** The threads that have had a switch point in a library since the user's code made its last call. */
+    private final Set<Thread> served = ConcurrentHashMap.newKeySet();
 
+    /** If not, nothing tells the user's code from a library. */
     private volatile boolean isCodeInFolder;
-    private volatile boolean wereCalled;
+
     private volatile boolean hasSkipped;
 
     /** Each execution must have the same switch points, or Lincheck could not repeat it. */
     void beginExecution(Object instance) {
         isCodeInFolder = originOf(instance.getClass()) == Origin.USER;
-        latest.clear();
+        served.clear();
     }
 
-    /** A look at the stack takes long, so it is left out until the code has called an object of a library. */
-    void beforeCall(Object receiver) {
-        if (!wereCalled && receiver != null && originOf(receiver.getClass()) == Origin.LIBRARY) {
-            wereCalled = true;
+    void beforeCall() {
+        if (served.contains(Thread.currentThread()) && !isInLibrary()) {
+            served.remove(Thread.currentThread());
         }
     }
 
     /** Whether this thread should pass over the switch point that it has reached. */
     boolean skipsSwitch() {
-        CallSite call = isCodeInFolder && wereCalled ? STACK.walk(this::libraryCall) : null;
-        boolean skips = call != null && call.equals(latest.put(Thread.currentThread(), call));
+        boolean skips = isCodeInFolder && isInLibrary() && !served.add(Thread.currentThread());
         if (skips) {
             hasSkipped = true;
         }
@@ -62,26 +61,20 @@ final class Libraries {
         return hasSkipped;
     }
 
-    /** Where the user's innermost method has called a library that is running now; or null. */
-    private CallSite libraryCall(Stream<StackFrame> stack) {
-        Iterator<StackFrame> frames = stack.iterator();
-        boolean isBelowLincheck = false;
-        boolean isInLibrary = false;
-        while (frames.hasNext()) {
-            StackFrame frame = frames.next();
-            Class<?> type = frame.getDeclaringClass();
-            isBelowLincheck |= type.getName().startsWith("sun.nio.ch.lincheck.");
-            if (type == ConcurrentCalls.Shared.class) {
-                break;
-            } else if (isBelowLincheck) {
-                Origin origin = originOf(type);
-                if (origin == Origin.USER) {
-                    return isInLibrary ? new CallSite(type, frame.getByteCodeIndex()) : null;
+    /** Judges by the innermost method of the watched code that is not the JDK's. */
+    private boolean isInLibrary() {
+        return STACK.walk(frames -> {
+            // A stream would be slow here, because Lincheck may have changed its classes.
+            boolean isBelowLincheck = false;
+            for (Iterator<StackFrame> each = frames.iterator(); each.hasNext(); ) {
+                Class<?> type = each.next().getDeclaringClass();
+                isBelowLincheck |= type.getName().startsWith("sun.nio.ch.lincheck.");
+                if (isBelowLincheck && originOf(type) != Origin.JDK) {
+                    return originOf(type) == Origin.LIBRARY && type != ConcurrentCalls.Shared.class;
                 }
-                isInLibrary |= origin == Origin.LIBRARY;
             }
-        }
-        return null;
+            return false;
+        });
     }
 
     private Origin originOf(Class<?> type) {

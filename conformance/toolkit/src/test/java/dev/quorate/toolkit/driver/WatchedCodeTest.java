@@ -318,7 +318,7 @@ class WatchedCodeTest {
     }
 
     @Test
-    void theManyReadsOfALibraryDoNotHideARaceInItsCallback() {
+    void theManyReadsOfALibraryDoNotHideARaceBetweenTwoCallsInItsCallback() {
         assertHas(RACE, failure(counter(), () -> {
             ArrayNode row = JsonNodeFactory.instance.arrayNode();
             ArrayNode table = row.arrayNode();
@@ -330,14 +330,16 @@ class WatchedCodeTest {
                 table.add(row.deepCopy());
                 same.add(row.deepCopy());
             }
-            Unlocked counter = new Unlocked();
+            ObjectNode counter = row.objectNode().put("x", 0);
             Runnable inc = () -> {
                 assertEquals(table, same);
-                counter.run();
+                counter.put("x", Math.min(counter.get("x").asInt() + 1, 3));
                 assertEquals(table, same);
             };
             ObjectNode once = row.objectNode().putNull("key");
-            return new Actions(() -> once.forEachEntry((_, _) -> inc.run()), counter);
+            return new Actions(
+                    () -> once.forEachEntry((_, _) -> inc.run()),
+                    () -> counter.get("x").asInt());
         }));
     }
 
