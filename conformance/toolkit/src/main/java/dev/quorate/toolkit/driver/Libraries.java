@@ -11,13 +11,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets the threads switch only once in each call from the user's own code, which is in a folder, to a library, which is in a
- * jar. Such a call can make hundreds of reads and writes. If each of them were a switch point, a sample of interleavings would
- * have hardly any switch in the user's code. This only leaves out interleavings, so it cannot make right code fail.
+ * Lets the threads switch only once in each call from the user's own code to a library. A library is any jar but that of
+ * the class under test. Such a call can make hundreds of reads and writes. If each of them were a switch point, a sample of
+ * interleavings would have hardly any switch in the user's code. This only leaves out interleavings, so it cannot make
+ * right code fail.
  */
 final class Libraries {
     /** The JDK counts as a part of its caller. Only its loggers count as a library. */
-    private enum Origin {
+    enum Origin {
         JDK,
         LIBRARY,
         USER
@@ -30,14 +31,14 @@ final class Libraries {
     /** The threads that have had a switch point in a library since the user's code made its last call. */
     private final Set<Thread> served = ConcurrentHashMap.newKeySet();
 
-    /** If not, nothing tells the user's code from a library. */
-    private volatile boolean isCodeInFolder;
+    /** Where the class under test comes from. */
+    private volatile String home = "";
 
     private volatile boolean hasSkipped;
 
     /** Each execution must have the same switch points, or Lincheck could not repeat it. */
     void beginExecution(Object instance) {
-        isCodeInFolder = originOf(instance.getClass()) == Origin.USER;
+        home = location(instance.getClass());
         served.clear();
     }
 
@@ -49,7 +50,7 @@ final class Libraries {
 
     /** Whether this thread should pass over the switch point that it has reached. */
     boolean skipsSwitch() {
-        boolean skips = isCodeInFolder && isInLibrary() && !served.add(Thread.currentThread());
+        boolean skips = isInLibrary() && !served.add(Thread.currentThread());
         if (skips) {
             hasSkipped = true;
         }
@@ -77,17 +78,25 @@ final class Libraries {
         });
     }
 
-    private Origin originOf(Class<?> type) {
-        return origins.computeIfAbsent(type, Libraries::origin);
+    Origin originOf(Class<?> type) {
+        return origins.computeIfAbsent(type, this::origin);
     }
 
-    private static Origin origin(Class<?> type) {
-        CodeSource source = type.getProtectionDomain().getCodeSource();
+    private Origin origin(Class<?> type) {
+        String location = location(type);
         if (type.getPackageName().equals("java.util.logging")) {
             return Origin.LIBRARY;
-        } else if (Unwatched.isOfJdk(type) || source == null || source.getLocation() == null) {
+        } else if (Unwatched.isOfJdk(type) || location.isEmpty()) {
             return Origin.JDK;
         }
-        return source.getLocation().getPath().endsWith(".jar") ? Origin.LIBRARY : Origin.USER;
+        return location.endsWith(".jar") && !location.equals(home) ? Origin.LIBRARY : Origin.USER;
+    }
+
+    /** Is empty for a class that was generated. */
+    private static String location(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        return source == null || source.getLocation() == null
+                ? ""
+                : source.getLocation().getPath();
     }
 }

@@ -344,6 +344,14 @@ class WatchedCodeTest {
     }
 
     @Test
+    void theJarOfTheClassUnderTestIsNoLibrary() {
+        Libraries libraries = new Libraries();
+        libraries.beginExecution(JsonNodeFactory.instance);
+        assertEquals(Libraries.Origin.USER, libraries.originOf(ArrayNode.class));
+        assertEquals(Libraries.Origin.LIBRARY, libraries.originOf(Test.class));
+    }
+
+    @Test
     void aRaceInsideOneCallOfALibraryIsFound() {
         assertHas(RACE, failure(counter(), () -> {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
