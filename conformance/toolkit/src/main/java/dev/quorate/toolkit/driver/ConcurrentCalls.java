@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -58,6 +59,15 @@ final class ConcurrentCalls {
         Pass(int each, int budget) {
             this(each, budget, LONGEST_LOOP / TURNS);
         }
+    }
+
+    /** If the code calls libraries, the passes are repeated. The rounds differ in where the threads may switch. */
+    private enum Round {
+        /** Each call of a library is one step. */
+        OWN_CODE,
+        /** Only a call of a large library is. Its switch points would crowd out those of a jar that the user wrote. */
+        SMALL_LIBRARIES,
+        ALL_CODE
     }
 
     /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
@@ -113,6 +123,7 @@ final class ConcurrentCalls {
     private final WatchedClasses watched;
     private final Libraries libraries = new Libraries();
     private final List<Race> best;
+    private final Map<Race, Set<String>> smallLibraries = new HashMap<>();
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
@@ -131,8 +142,7 @@ final class ConcurrentCalls {
     /** Whether Lincheck has taken a loop for a spin, although its thread had nothing to wait for. */
     private boolean hasLongLoop;
 
-    /** If the code calls a library, all passes are made twice: at first with few switches in there, then with all. */
-    private boolean switchesInLibraries;
+    private Round round = Round.OWN_CODE;
 
     /** The calls of the current race, as Lincheck got them. */
     private List<List<Actor>> threads;
@@ -338,10 +348,13 @@ final class ConcurrentCalls {
 
     private void tryRaces() {
         try {
-            makePasses();
+            List<Race> disabled = races.best(MOST_RACES, Races.Kind.DISABLED::equals);
+            makePasses(best, disabled);
             if (libraries.hasSkipped()) {
-                switchesInLibraries = true;
-                makePasses();
+                round = Round.SMALL_LIBRARIES;
+                makePasses(withSmallLibraries(best), withSmallLibraries(disabled));
+                round = Round.ALL_CODE;
+                makePasses(best, disabled);
             }
         } finally {
             Hooks.clear();
@@ -349,16 +362,25 @@ final class ConcurrentCalls {
         }
     }
 
-    private void makePasses() {
-        tryRaces(best, OVER_STATES);
-        tryRaces(best, OVER_INSTRUCTIONS);
+    private List<Race> withSmallLibraries(List<Race> all) {
+        return all.stream()
+                .filter(race -> !smallLibraries.getOrDefault(race, Set.of()).isEmpty())
+                .toList();
+    }
+
+    private void makePasses(List<Race> enabled, List<Race> disabled) {
+        tryRaces(enabled, OVER_STATES);
+        tryRaces(enabled, OVER_INSTRUCTIONS);
         if (hasLongLoop) {
-            tryRaces(best, OVER_LONG_LOOPS);
+            tryRaces(enabled, OVER_LONG_LOOPS);
         }
-        tryRaces(races.best(MOST_RACES, Races.Kind.DISABLED::equals), OVER_DISABLED);
+        tryRaces(disabled, OVER_DISABLED);
     }
 
     private void tryRaces(List<Race> chosen, Pass pass) {
+        if (chosen.isEmpty()) {
+            return;
+        }
         try {
             callLincheck(chosen, pass);
         } catch (ConformanceError e) {
@@ -498,7 +520,7 @@ final class ConcurrentCalls {
                     watched.beforeCall(receiver, arguments);
                     libraries.beforeCall();
                 },
-                () -> !switchesInLibraries && libraries.skipsSwitch());
+                () -> round != Round.ALL_CODE && libraries.skipsSwitch());
     }
 
     /** The calls of the two threads in the next race. */
@@ -507,6 +529,8 @@ final class ConcurrentCalls {
             end();
             contest = new Contest(setting, left.next(), afterFailure, patience);
             executions = 0;
+            libraries.beginRace(
+                    round == Round.SMALL_LIBRARIES ? smallLibraries.getOrDefault(contest.race(), Set.of()) : Set.of());
             if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));
@@ -563,8 +587,14 @@ final class ConcurrentCalls {
         if (!scenario.getParallelExecution().equals(threads)) {
             throw new BadInputException(WRONG_VERSION);
         }
-        // Without a switch of Lincheck's choice, only a long loop or a wait makes the threads overlap.
-        hasLongLoop |= ++executions <= SERIAL && overlap(results);
+        if (++executions <= SERIAL) {
+            // Without a switch of Lincheck's choice, only a long loop or a wait makes the threads overlap.
+            hasLongLoop |= overlap(results);
+            if (round == Round.OWN_CODE) {
+                // A library is small if the interleavings of one race can try all its switch points.
+                smallLibraries.put(race, libraries.smallBesideLarge(executions * OVER_INSTRUCTIONS.each));
+            }
+        }
         if (!run.position().equals(race.place().position)) {
             // The code has made another choice on the way, so the calls may make no sense.
             return true;

@@ -5,6 +5,7 @@ import static java.lang.StackWalker.Option.RETAIN_CLASS_REFERENCE;
 
 import java.lang.StackWalker.StackFrame;
 import java.security.CodeSource;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
@@ -17,40 +18,55 @@ import java.util.concurrent.ConcurrentHashMap;
  * right code fail.
  */
 final class Libraries {
-    /** The JDK counts as a part of its caller. Only its loggers count as a library. */
-    enum Origin {
-        JDK,
-        LIBRARY,
-        USER
-    }
+    /** Stands for the JDK and for generated classes. They count as a part of their caller. */
+    private static final String JDK = "";
+
+    /** The only part of the JDK that counts as a library. */
+    private static final String LOGGING = "java.util.logging";
 
     private static final StackWalker STACK = StackWalker.getInstance(Set.of(RETAIN_CLASS_REFERENCE, DROP_METHOD_INFO));
 
-    private final Map<Class<?>, Origin> origins = new ConcurrentHashMap<>();
+    /** The jar or the folder of each class. */
+    private final Map<Class<?>, String> origins = new ConcurrentHashMap<>();
 
     /** The threads that have had a switch point in a library since the user's code made its last call. */
     private final Set<Thread> served = ConcurrentHashMap.newKeySet();
 
-    /** Where the class under test comes from. */
-    private volatile String home = "";
+    /** The switch points of each library in the current race, skipped or not. */
+    private final Map<String, Integer> switchPoints = new ConcurrentHashMap<>();
 
+    /** Where the class under test comes from. */
+    private volatile String home = JDK;
+
+    private volatile Set<String> opened = Set.of();
     private volatile boolean hasSkipped;
+
+    /** @param opened the libraries that count as the user's own code in this race */
+    void beginRace(Set<String> opened) {
+        this.opened = opened;
+        switchPoints.clear();
+    }
 
     /** Each execution must have the same switch points, or Lincheck could not repeat it. */
     void beginExecution(Object instance) {
-        home = location(instance.getClass());
+        home = origin(instance.getClass());
         served.clear();
     }
 
     void beforeCall() {
-        if (served.contains(Thread.currentThread()) && !isInLibrary()) {
+        if (served.contains(Thread.currentThread()) && !isLibrary(running())) {
             served.remove(Thread.currentThread());
         }
     }
 
     /** Whether this thread should pass over the switch point that it has reached. */
     boolean skipsSwitch() {
-        boolean skips = isInLibrary() && !served.add(Thread.currentThread());
+        String origin = running();
+        if (!isLibrary(origin)) {
+            return false;
+        }
+        switchPoints.merge(origin, 1, Integer::sum);
+        boolean skips = !served.add(Thread.currentThread());
         if (skips) {
             hasSkipped = true;
         }
@@ -62,41 +78,45 @@ final class Libraries {
         return hasSkipped;
     }
 
-    /** Judges by the innermost method of the watched code that is not the JDK's. */
-    private boolean isInLibrary() {
+    /**
+     * The small libraries of the current race, if it also has a large one.
+     *
+     * @param most how many switch points a small library has had so far, at most
+     */
+    Set<String> smallBesideLarge(int most) {
+        Set<String> small = new HashSet<>(switchPoints.keySet());
+        boolean hasLarge = small.removeIf(library -> switchPoints.get(library) > most);
+        return hasLarge ? small : Set.of();
+    }
+
+    boolean isLibrary(String origin) {
+        return (origin.endsWith(".jar") || origin.equals(LOGGING)) && !origin.equals(home) && !opened.contains(origin);
+    }
+
+    /** The origin of the innermost method of the watched code that is not the JDK's. */
+    private String running() {
         return STACK.walk(frames -> {
             // A stream would be slow here, because Lincheck may have changed its classes.
             boolean isBelowLincheck = false;
             for (Iterator<StackFrame> each = frames.iterator(); each.hasNext(); ) {
                 Class<?> type = each.next().getDeclaringClass();
                 isBelowLincheck |= type.getName().startsWith("sun.nio.ch.lincheck.");
-                if (isBelowLincheck && originOf(type) != Origin.JDK) {
-                    return originOf(type) == Origin.LIBRARY && type != ConcurrentCalls.Shared.class;
+                String origin = isBelowLincheck ? origins.computeIfAbsent(type, Libraries::origin) : JDK;
+                if (!origin.equals(JDK)) {
+                    return type == ConcurrentCalls.Shared.class ? home : origin;
                 }
             }
-            return false;
+            return JDK;
         });
     }
 
-    Origin originOf(Class<?> type) {
-        return origins.computeIfAbsent(type, this::origin);
-    }
-
-    private Origin origin(Class<?> type) {
-        String location = location(type);
-        if (type.getPackageName().equals("java.util.logging")) {
-            return Origin.LIBRARY;
-        } else if (Unwatched.isOfJdk(type) || location.isEmpty()) {
-            return Origin.JDK;
+    static String origin(Class<?> type) {
+        if (type.getPackageName().equals(LOGGING)) {
+            return LOGGING;
         }
-        return location.endsWith(".jar") && !location.equals(home) ? Origin.LIBRARY : Origin.USER;
-    }
-
-    /** Is empty for a class that was generated. */
-    private static String location(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
-        return source == null || source.getLocation() == null
-                ? ""
+        return Unwatched.isOfJdk(type) || source == null || source.getLocation() == null
+                ? JDK
                 : source.getLocation().getPath();
     }
 }

@@ -9,8 +9,11 @@ import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -317,26 +320,47 @@ class WatchedCodeTest {
         }));
     }
 
+    /** Runs a step between two calls that make thousands of reads in the jar of Jackson's trees. */
+    private static Runnable amidManyReads(Runnable step) {
+        ArrayNode row = JsonNodeFactory.instance.arrayNode();
+        ArrayNode table = row.arrayNode();
+        for (int i = 0; i < 12; i++) {
+            row.add(i);
+        }
+        for (int i = 0; i < 12; i++) {
+            table.add(row.deepCopy());
+        }
+        ArrayNode same = table.deepCopy();
+        return () -> {
+            assertEquals(table, same);
+            step.run();
+            assertEquals(table, same);
+        };
+    }
+
+    /** The other jar stands for the user's own, which a test reaches through an adapter. */
+    @Test
+    @Tag("full")
+    void theManyReadsOfALibraryDoNotHideARaceInAnotherJar() {
+        assertHas(RACE, failure(counter(), () -> {
+            ByteArrayBuilder bytes = new ByteArrayBuilder(8);
+            AtomicInteger calls = new AtomicInteger();
+            Runnable inc = amidManyReads(() -> {
+                if (calls.incrementAndGet() <= 3) {
+                    bytes.append(0);
+                }
+            });
+            return new Actions(inc, bytes::size);
+        }));
+    }
+
     @Test
     void theManyReadsOfALibraryDoNotHideARaceBetweenTwoCallsInItsCallback() {
         assertHas(RACE, failure(counter(), () -> {
-            ArrayNode row = JsonNodeFactory.instance.arrayNode();
-            ArrayNode table = row.arrayNode();
-            ArrayNode same = row.arrayNode();
-            for (int i = 0; i < 12; i++) {
-                row.add(i);
-            }
-            for (int i = 0; i < 12; i++) {
-                table.add(row.deepCopy());
-                same.add(row.deepCopy());
-            }
-            ObjectNode counter = row.objectNode().put("x", 0);
-            Runnable inc = () -> {
-                assertEquals(table, same);
-                counter.put("x", Math.min(counter.get("x").asInt() + 1, 3));
-                assertEquals(table, same);
-            };
-            ObjectNode once = row.objectNode().putNull("key");
+            ObjectNode counter = JsonNodeFactory.instance.objectNode().put("x", 0);
+            Runnable inc = amidManyReads(() ->
+                    counter.put("x", Math.min(counter.get("x").asInt() + 1, 3)));
+            ObjectNode once = counter.objectNode().putNull("key");
             return new Actions(
                     () -> once.forEachEntry((_, _) -> inc.run()),
                     () -> counter.get("x").asInt());
@@ -347,8 +371,8 @@ class WatchedCodeTest {
     void theJarOfTheClassUnderTestIsNoLibrary() {
         Libraries libraries = new Libraries();
         libraries.beginExecution(JsonNodeFactory.instance);
-        assertEquals(Libraries.Origin.USER, libraries.originOf(ArrayNode.class));
-        assertEquals(Libraries.Origin.LIBRARY, libraries.originOf(Test.class));
+        assertFalse(libraries.isLibrary(Libraries.origin(ArrayNode.class)));
+        assertTrue(libraries.isLibrary(Libraries.origin(Test.class)));
     }
 
     @Test
