@@ -14,13 +14,15 @@ jobs:
     container: debian:12
     env:
       LANG: C.UTF-8
+      # The cache looks in HOME, but Maven downloads into the home folder of root.
+      HOME: /root
     timeout-minutes: 240
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git procps unzip
-      - uses: actions/checkout@v6.0.2
+      - uses: actions/checkout@v7.0.1
       - run: git config --global --add safe.directory "$PWD"
       - uses: ./.github/actions/java
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3.2.1
       - run: .ci/full
 
   search:
@@ -33,12 +35,12 @@ jobs:
     env:
       PROTOCOL: ${{ matrix.protocol }}
     steps:
-      - uses: actions/checkout@v6.0.2
+      - uses: actions/checkout@v7.0.1
       - uses: ./.github/actions/java
       # The number of the run is a new seed each night. A failure prints the command that repeats it.
       - run: ./quorate simulate "$PROTOCOL-complete" --walk --seed "$GITHUB_RUN_ID" --steps 10000000
       - run: ./quorate simulate "$PROTOCOL" --replicas --seed "$GITHUB_RUN_ID" --steps 300000
-      - uses: actions/upload-artifact@v6.0.0
+      - uses: actions/upload-artifact@v7.0.2
         if: failure()
         with:
           name: failure-of-${{ matrix.protocol }}

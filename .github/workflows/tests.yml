@@ -12,10 +12,12 @@ jobs:
     container: debian:12
     env:
       LANG: C.UTF-8
+      # The cache looks in HOME, but Maven downloads into the home folder of root.
+      HOME: /root
     timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git procps unzip
-      - uses: actions/checkout@v6.0.2
+      - uses: actions/checkout@v7.0.1
       - run: git config --global --add safe.directory "$PWD"
       - uses: ./.github/actions/java
       - run: .ci/run
@@ -25,7 +27,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6.0.2
+      - uses: actions/checkout@v7.0.1
       - uses: ./.github/actions/java
       - run: env -u CI ./quorate verify
       - run: env -u CI mvn -B verify
@@ -35,7 +37,7 @@ jobs:
     runs-on: macos-15
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v6.0.2
+      - uses: actions/checkout@v7.0.1
       - uses: ./.github/actions/java
       - run: /bin/bash quorate demo
       - name: A second command builds nothing

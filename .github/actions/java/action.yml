@@ -4,7 +4,7 @@ description: Puts the JDK and the Maven that Quorate needs on the path
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v5.6.0
+    - uses: actions/setup-java@v6.3.0
       with:
         distribution: temurin
         java-version: 25
