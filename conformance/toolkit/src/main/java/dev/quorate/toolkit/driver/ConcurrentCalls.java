@@ -61,15 +61,6 @@ final class ConcurrentCalls {
         }
     }
 
-    /** If the code calls libraries, the passes are repeated. The rounds differ in where the threads may switch. */
-    private enum Round {
-        /** Each call of a library is one step. */
-        OWN_CODE,
-        /** Only a call of a large library is. Its switch points would crowd out those of a jar that the user wrote. */
-        SMALL_LIBRARIES,
-        ALL_CODE
-    }
-
     /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
     private static final int LONGEST_LOOP = 1_000;
 
@@ -95,6 +86,8 @@ final class ConcurrentCalls {
     private static final Pass OVER_DISABLED = new Pass(20, 2_000);
 
     private static final int MOST_RACES = 1_000;
+
+    private static final int LAST_ROUND = Libraries.MOST_SWITCH_POINTS.size() + 1;
 
     static final String WRONG_VERSION = "underThreads() does not work with this version of Lincheck; use 3.7";
 
@@ -123,7 +116,7 @@ final class ConcurrentCalls {
     private final WatchedClasses watched;
     private final Libraries libraries = new Libraries();
     private final List<Race> best;
-    private final Map<Race, Set<String>> smallLibraries = new HashMap<>();
+    private final Map<Race, List<Set<String>>> smallLibraries = new HashMap<>();
     private final Set<Race> tried = new HashSet<>();
     private final Set<Race> leftOut = new HashSet<>();
     private final Set<String> unwatched = new TreeSet<>();
@@ -142,7 +135,8 @@ final class ConcurrentCalls {
     /** Whether Lincheck has taken a loop for a spin, although its thread had nothing to wait for. */
     private boolean hasLongLoop;
 
-    private Round round = Round.OWN_CODE;
+    /** If the code calls libraries, the passes are repeated. In round 0, all of them are closed, and in the last, none. */
+    private int round;
 
     /** The calls of the current race, as Lincheck got them. */
     private List<List<Actor>> threads;
@@ -351,9 +345,9 @@ final class ConcurrentCalls {
             List<Race> disabled = races.best(MOST_RACES, Races.Kind.DISABLED::equals);
             makePasses(best, disabled);
             if (libraries.hasSkipped()) {
-                round = Round.SMALL_LIBRARIES;
-                makePasses(withSmallLibraries(best), withSmallLibraries(disabled));
-                round = Round.ALL_CODE;
+                for (round = 1; round < LAST_ROUND; round++) {
+                    makePasses(inThisRound(best), inThisRound(disabled));
+                }
                 makePasses(best, disabled);
             }
         } finally {
@@ -362,10 +356,13 @@ final class ConcurrentCalls {
         }
     }
 
-    private List<Race> withSmallLibraries(List<Race> all) {
-        return all.stream()
-                .filter(race -> !smallLibraries.getOrDefault(race, Set.of()).isEmpty())
-                .toList();
+    private List<Race> inThisRound(List<Race> all) {
+        return all.stream().filter(race -> !openIn(race).isEmpty()).toList();
+    }
+
+    private Set<String> openIn(Race race) {
+        List<Set<String>> sets = smallLibraries.getOrDefault(race, List.of());
+        return round > 0 && round <= sets.size() ? sets.get(round - 1) : Set.of();
     }
 
     private void makePasses(List<Race> enabled, List<Race> disabled) {
@@ -520,7 +517,7 @@ final class ConcurrentCalls {
                     watched.beforeCall(receiver, arguments);
                     libraries.beforeCall();
                 },
-                () -> round != Round.ALL_CODE && libraries.skipsSwitch());
+                () -> round < LAST_ROUND && libraries.skipsSwitch());
     }
 
     /** The calls of the two threads in the next race. */
@@ -529,8 +526,7 @@ final class ConcurrentCalls {
             end();
             contest = new Contest(setting, left.next(), afterFailure, patience);
             executions = 0;
-            libraries.beginRace(
-                    round == Round.SMALL_LIBRARIES ? smallLibraries.getOrDefault(contest.race(), Set.of()) : Set.of());
+            libraries.beginRace(openIn(contest.race()));
             if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
                 threads = List.of(
                         actors(contest.race().one()), actors(contest.race().other()));
@@ -590,9 +586,8 @@ final class ConcurrentCalls {
         if (++executions <= SERIAL) {
             // Without a switch of Lincheck's choice, only a long loop or a wait makes the threads overlap.
             hasLongLoop |= overlap(results);
-            if (round == Round.OWN_CODE) {
-                // A library is small if the interleavings of one race can try all its switch points.
-                smallLibraries.put(race, libraries.smallBesideLarge(executions * OVER_INSTRUCTIONS.each));
+            if (round == 0) {
+                smallLibraries.put(race, libraries.smallestFirst(executions));
             }
         }
         if (!run.position().equals(race.place().position)) {

@@ -5,8 +5,10 @@ import static java.lang.StackWalker.Option.RETAIN_CLASS_REFERENCE;
 
 import java.lang.StackWalker.StackFrame;
 import java.security.CodeSource;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,8 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * the class under test. Such a call can make hundreds of reads and writes. If each of them were a switch point, a sample of
  * interleavings would have hardly any switch in the user's code. This only leaves out interleavings, so it cannot make
  * right code fail.
+ *
+ * <p>A race can also be inside a jar, which the user may have written. So later rounds open the jars, the smallest first.
  */
 final class Libraries {
+    /**
+     * What the open libraries of a round may have together in one execution. Beyond that, the interleavings of a race try
+     * only a few of them anyway.
+     */
+    static final List<Integer> MOST_SWITCH_POINTS = List.of(100, 200, 400);
+
     /** Stands for the JDK and for generated classes. They count as a part of their caller. */
     private static final String JDK = "";
 
@@ -79,14 +89,35 @@ final class Libraries {
     }
 
     /**
-     * The small libraries of the current race, if it also has a large one.
+     * The libraries to open in the rounds between the first and the last. Each set is larger than the one before. None is
+     * empty, and none has all libraries of the race.
      *
-     * @param most how many switch points a small library has had so far, at most
+     * @param executions how often the current race has run
      */
-    Set<String> smallBesideLarge(int most) {
-        Set<String> small = new HashSet<>(switchPoints.keySet());
-        boolean hasLarge = small.removeIf(library -> switchPoints.get(library) > most);
-        return hasLarge ? small : Set.of();
+    List<Set<String>> smallestFirst(int executions) {
+        return smallestFirst(switchPoints, executions);
+    }
+
+    static List<Set<String>> smallestFirst(Map<String, Integer> switchPoints, int executions) {
+        return MOST_SWITCH_POINTS.stream()
+                .map(most -> smallest(switchPoints, most * executions))
+                .filter(small -> !small.isEmpty() && small.size() < switchPoints.size())
+                .distinct()
+                .toList();
+    }
+
+    private static Set<String> smallest(Map<String, Integer> switchPoints, int most) {
+        Set<String> small = new HashSet<>();
+        int sum = 0;
+        for (String library : switchPoints.keySet().stream()
+                .sorted(Comparator.comparing(switchPoints::get))
+                .toList()) {
+            sum += switchPoints.get(library);
+            if (sum <= most) {
+                small.add(library);
+            }
+        }
+        return small;
     }
 
     boolean isLibrary(String origin) {

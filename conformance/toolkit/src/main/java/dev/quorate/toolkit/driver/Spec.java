@@ -198,7 +198,7 @@ public final class Spec {
      * <p>The calls are pairs from the states that the code has reached; at least one of them is enabled. Pairs that
      * interfere in the spec come first: they disable each other, do not commute, or change the same variable. This is a
      * test, not a check: it tries up to 2,000 pairs and about 12,000 interleavings, or 16,000 if the code has a long
-     * loop. If it calls libraries, it may try three times as many. It prints what it has covered.
+     * loop. If it calls libraries, it may try up to five times as many. It prints what it has covered.
      *
      * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck:3.7} as a test dependency.
      * Start the JVM with {@code -Djdk.reflect.useNativeAccessorOnly=true}.
