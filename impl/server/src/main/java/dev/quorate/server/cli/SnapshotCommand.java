@@ -1,5 +1,6 @@
 package dev.quorate.server.cli;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -14,6 +15,7 @@ import dev.quorate.server.service.Backup;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
 import dev.quorate.server.storage.FileDisk;
+import dev.quorate.server.storage.StoppedFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -83,9 +85,7 @@ final class SnapshotCommand {
                     Path from,
             @Parameters(paramLabel = "FILE") Path file) {
         checkParent(file);
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
-            throw new UsageException("cannot write " + file + ": it is not a file");
-        } else if (from == null) {
+        if (from == null) {
             return options.with(client -> attempt(() -> write(file, client::backup)));
         }
         return attempt(() -> {
@@ -102,11 +102,21 @@ final class SnapshotCommand {
         });
     }
 
-    private static void write(Path file, Contents contents) throws IOException {
-        // A script may have made an empty file to reserve the name.
-        if (Files.exists(file) && Files.size(file) > 0 && !BackupFile.looksLikeOne(file)) {
+    private static void checkReplaceable(Path file) throws IOException {
+        if (!Files.exists(file, NOFOLLOW_LINKS)) {
+            return;
+        } else if (!Files.isRegularFile(file)) {
+            throw new UsageException("cannot write " + file + ": it is not a file");
+        }
+        // A script may have made an empty file to reserve the name. But the lock of a server is empty, too.
+        boolean isReserved = Files.size(file) == 0 && !StoppedFolder.isInADataFolder(file);
+        if (!isReserved && !BackupFile.looksLikeOne(file)) {
             throw new UsageException("cannot write " + file + ": it exists, and is not a backup; name a new file");
         }
+    }
+
+    private static void write(Path file, Contents contents) throws IOException {
+        checkReplaceable(file);
         StringBuilder description = new StringBuilder();
         Draft.create(file, draft -> {
             try (FileChannel out = FileChannel.open(draft, CREATE_NEW, WRITE)) {
@@ -118,6 +128,8 @@ final class SnapshotCommand {
                 out.force(true);
             }
             description.append(BackupFile.check(draft));
+            // A large backup takes minutes, in which someone else may take the name.
+            checkReplaceable(file);
         });
         ServerCommands.say("%s: %s; %s", file, description, ByteSize.text(Files.size(file)));
     }

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,11 @@ public final class StoppedFolder implements Closeable {
                         .lock(folder.file(FileNames.LOCK))
                         .orElseThrow(
                                 () -> new DiskException("data folder " + path + " is in use; stop its server first")));
+    }
+
+    /** Whether an existing file lies in the data folder of a server, be it stopped or not. */
+    public static boolean isInADataFolder(Path file) throws IOException {
+        return Files.exists(file.toRealPath().resolveSibling(FileNames.IDENTITY));
     }
 
     /** The disk for reading other files of the folder. */

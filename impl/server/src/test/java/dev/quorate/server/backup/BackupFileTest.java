@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -159,6 +160,9 @@ class BackupFileTest {
             assertEquals("not to be lost", Files.readString(notes));
             site.restore(0, file);
             assertRefused("exists already", site.restore(2, file));
+            assertRefused(
+                    "is not a backup",
+                    site.admin(2, "snapshot", "save", site.data(1).resolve("lock")));
         }
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
             out.writeInt(Backup.MAGIC);
@@ -222,6 +226,23 @@ class BackupFileTest {
         Path inside = Files.createSymbolicLink(folder.resolve("inside"), data.resolve("members"));
         assertRefused("which must not change", Site.run(2, "snapshot", "save", "--from", data, inside));
         assertRefused("name a new file", Site.run(2, "snapshot", "save", "--from", data, link));
+        Files.delete(far);
+        assertRefused("it is not a file", Site.run(2, "snapshot", "save", "--from", file, link));
+    }
+
+    @Tag("long")
+    @Test
+    void aFileThatAppearsDuringTheSaveIsSpared() throws IOException {
+        Path late = folder.resolve("late");
+        try (Site site = new Site(folder, "slow", "raft", 1)) {
+            CompletableFuture<String> save =
+                    CompletableFuture.supplyAsync(() -> site.admin(2, "snapshot", "save", late, "--timeout", "120s"));
+            Await.until("it has begun", Site.PATIENCE, () -> !names().isEmpty());
+            Files.writeString(late, "not to be lost");
+            site.start();
+            assertTrue(save.join().contains("is not a backup"), save::join);
+        }
+        assertEquals("not to be lost", Files.readString(late));
     }
 
     private static void assertRefused(String expected, String output) {
