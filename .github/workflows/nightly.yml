@@ -18,7 +18,7 @@ jobs:
       HOME: /root
     timeout-minutes: 240
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git procps unzip
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git gpg gpg-agent procps unzip
       - uses: actions/checkout@v7.0.1
       - run: git config --global --add safe.directory "$PWD"
       - uses: ./.github/actions/java
