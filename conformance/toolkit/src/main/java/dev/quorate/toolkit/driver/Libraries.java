@@ -23,10 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Libraries {
     /**
-     * What the open libraries of a round may have together in one execution. Beyond that, the interleavings of a race try
-     * only a few of them anyway.
+     * The switch points that the open libraries of a round may have together in one execution. The 200 interleavings of a
+     * race can try each of 200 points, or each pair of 20.
      */
-    static final List<Integer> MOST_SWITCH_POINTS = List.of(100, 200, 400);
+    static final List<Integer> MOST_SWITCH_POINTS = List.of(20, 100, 200);
 
     /** Stands for the JDK and for generated classes. They count as a part of their caller. */
     private static final String JDK = "";

@@ -372,7 +372,8 @@ class WatchedCodeTest {
         assertEquals(
                 List.of(Set.of("own"), Set.of("own", "databind")),
                 Libraries.smallestFirst(Map.of("own", 10, "databind", 256, "core", 398), 2));
-        assertEquals(List.of(Set.of("own")), Libraries.smallestFirst(Map.of("own", 300, "core", 3_000), 1));
+        assertEquals(List.of(Set.of("own")), Libraries.smallestFirst(Map.of("own", 150, "core", 3_000), 1));
+        assertEquals(List.of(Set.of("own")), Libraries.smallestFirst(Map.of("own", 10, "guava", 30), 1));
         assertEquals(List.of(), Libraries.smallestFirst(Map.of("own", 30, "guava", 60), 1));
     }
 
