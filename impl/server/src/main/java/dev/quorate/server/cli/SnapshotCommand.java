@@ -108,17 +108,21 @@ final class SnapshotCommand {
         } else if (!Files.isRegularFile(file)) {
             throw new UsageException("cannot write " + file + ": it is not a file");
         }
-        // A script may have made an empty file to reserve the name. But the lock of a server is empty, too.
-        boolean isReserved = Files.size(file) == 0 && !StoppedFolder.isInADataFolder(file);
-        if (!isReserved && !BackupFile.looksLikeOne(file)) {
+        // A script may have made an empty file to reserve the name.
+        if (Files.size(file) > 0 && !BackupFile.looksLikeOne(file)) {
             throw new UsageException("cannot write " + file + ": it exists, and is not a backup; name a new file");
         }
     }
 
     private static void write(Path file, Contents contents) throws IOException {
         checkReplaceable(file);
+        Path place = Draft.place(file);
+        if (StoppedFolder.isInADataFolder(place)) {
+            // It could replace the server's empty lock, or be taken for a checkpoint.
+            throw new UsageException("cannot write " + file + ": it is in the data folder of a server");
+        }
         StringBuilder description = new StringBuilder();
-        Draft.create(file, draft -> {
+        Draft.create(place, draft -> {
             try (FileChannel out = FileChannel.open(draft, CREATE_NEW, WRITE)) {
                 if (Files.getFileAttributeView(draft, PosixFileAttributeView.class) != null) {
                     // A backup has all data, whatever their access control lists say.
@@ -129,7 +133,7 @@ final class SnapshotCommand {
             }
             description.append(BackupFile.check(draft));
             // A large backup takes minutes, in which someone else may take the name.
-            checkReplaceable(file);
+            checkReplaceable(place);
         });
         ServerCommands.say("%s: %s; %s", file, description, ByteSize.text(Files.size(file)));
     }

@@ -43,9 +43,10 @@ public final class StoppedFolder implements Closeable {
                                 () -> new DiskException("data folder " + path + " is in use; stop its server first")));
     }
 
-    /** Whether an existing file lies in the data folder of a server, be it stopped or not. */
-    public static boolean isInADataFolder(Path file) throws IOException {
-        return Files.exists(file.toRealPath().resolveSibling(FileNames.IDENTITY));
+    /** Whether a path lies in the data folder of a server, be it stopped or not. Does not follow a link at its end. */
+    public static boolean isInADataFolder(Path file) {
+        return Files.exists(file.resolveSibling(FileNames.IDENTITY))
+                && Files.exists(file.resolveSibling(FileNames.LOCK));
     }
 
     /** The disk for reading other files of the folder. */

@@ -161,7 +161,7 @@ class BackupFileTest {
             site.restore(0, file);
             assertRefused("exists already", site.restore(2, file));
             assertRefused(
-                    "is not a backup",
+                    "in the data folder of a server",
                     site.admin(2, "snapshot", "save", site.data(1).resolve("lock")));
         }
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
