@@ -169,7 +169,7 @@ public final class SpecFolder {
             List<Configuration> found = inFolder(path, recursive);
             if (found.isEmpty()) {
                 throw new BadInputException(
-                        given + ": no TLA+ specs here; expected modules such as Clock.tla, and for each"
+                        given + ": no TLA+ models here; expected modules such as Clock.tla, and for each"
                                 + " model a TLC configuration such as Clock.cfg"
                                 + (recursive ? "" : "; `check --recursive` looks further"));
             }

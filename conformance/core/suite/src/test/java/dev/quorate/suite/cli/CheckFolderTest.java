@@ -339,7 +339,7 @@ class CheckFolderTest {
         Path clock = specs.resolve("Clock.cfg");
         check(clock, specs.resolve("Sun.cfg").toString()).assertEnds(2, "1 of 2 models as expected");
         check(folder.resolve("none.cfg")).assertEnds(2, "there is no such file");
-        check(Files.createDirectory(folder.resolve("empty"))).assertEnds(2, "no TLA+ specs here");
+        check(Files.createDirectory(folder.resolve("empty"))).assertEnds(2, "no TLA+ models here");
         Run.of("check", "--record").assertEnds(2, "need a folder of specs");
     }
 
