@@ -348,7 +348,8 @@ final class ConcurrentCalls {
                 for (round = 1; round < LAST_ROUND; round++) {
                     makePasses(inThisRound(best), inThisRound(disabled));
                 }
-                makePasses(best, disabled);
+                // Another sample of the disabled calls covers more of them.
+                makePasses(best, races.best(MOST_RACES, Races.Kind.DISABLED::equals));
             }
         } finally {
             Hooks.clear();

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Libraries {
     /**
-     * The switch points that the open libraries of a round may have together in one execution. The 200 interleavings of a
-     * race can try each of 200 points, or each pair of 20.
+     * The switch points that the open libraries of a round may have together in one execution. The best races get 200
+     * interleavings. These can try each of 200 points, or each pair of 20.
      */
     static final List<Integer> MOST_SWITCH_POINTS = List.of(20, 100, 200);
 
@@ -64,7 +64,14 @@ final class Libraries {
     }
 
     void beforeCall() {
-        if (served.contains(Thread.currentThread()) && !isLibrary(running())) {
+        if (!served.contains(Thread.currentThread())) {
+            return;
+        }
+        String caller = running();
+        if (isLibrary(caller)) {
+            // With only final fields, a jar has no switch point. But it can have a race between two of its calls.
+            switchPoints.putIfAbsent(caller, 0);
+        } else {
             served.remove(Thread.currentThread());
         }
     }
@@ -107,10 +114,12 @@ final class Libraries {
     }
 
     private static Set<String> smallest(Map<String, Integer> switchPoints, int most) {
+        // The result must not depend on the folders of the jars.
+        Comparator<String> byName = Comparator.comparing(library -> library.substring(library.lastIndexOf('/') + 1));
         Set<String> small = new HashSet<>();
         int sum = 0;
         for (String library : switchPoints.keySet().stream()
-                .sorted(Comparator.comparing(switchPoints::get))
+                .sorted(Comparator.<String, Integer>comparing(switchPoints::get).thenComparing(byName))
                 .toList()) {
             sum += switchPoints.get(library);
             if (sum <= most) {

@@ -8,6 +8,7 @@ import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +19,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.checker.model.BadInputException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -30,11 +33,17 @@ import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
 import java.lang.ref.Cleaner;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.CodeSigner;
+import java.security.CodeSource;
 import java.security.ProtectionDomain;
+import java.security.SecureClassLoader;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -320,8 +329,8 @@ class WatchedCodeTest {
         }));
     }
 
-    /** Runs a step between two calls that make thousands of reads in the jar of Jackson's trees. */
-    private static Runnable amidManyReads(Runnable step) {
+    /** To compare two of these takes many hundred reads in the jar of Jackson's trees. */
+    private static ArrayNode table() {
         ArrayNode row = JsonNodeFactory.instance.arrayNode();
         ArrayNode table = row.arrayNode();
         for (int i = 0; i < 12; i++) {
@@ -330,7 +339,12 @@ class WatchedCodeTest {
         for (int i = 0; i < 12; i++) {
             table.add(row.deepCopy());
         }
-        ArrayNode same = table.deepCopy();
+        return table;
+    }
+
+    private static Runnable amidManyReads(Runnable step) {
+        ArrayNode table = table();
+        ArrayNode same = table();
         return () -> {
             assertEquals(table, same);
             step.run();
@@ -364,6 +378,31 @@ class WatchedCodeTest {
             return new Actions(
                     () -> once.forEachEntry((_, _) -> inc.run()),
                     () -> counter.get("x").asInt());
+        }));
+    }
+
+    private static final class OwnJar extends SecureClassLoader {
+        OwnJar() {
+            super(OwnJar.class.getClassLoader());
+        }
+
+        /** Takes a name, because no other loader may load the class. */
+        Class<?> define(String name) throws IOException {
+            try (InputStream file = OwnJar.class.getResourceAsStream(name + ".class")) {
+                CodeSource jar = new CodeSource(URI.create("file:/own.jar").toURL(), (CodeSigner[]) null);
+                return defineClass(null, ByteBuffer.wrap(file.readAllBytes()), jar);
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aRaceInAJarWithOnlyFinalFieldsIsFound() throws IOException {
+        Constructor<?> service = new OwnJar().define("FinalFields").getConstructors()[0];
+        assertHas(RACE, failure(counter(), () -> {
+            ObjectNode counter = JsonNodeFactory.instance.objectNode().put("x", 0);
+            Runnable inc = (Runnable) assertDoesNotThrow(() -> service.newInstance(counter, table(), table()));
+            return new Actions(inc, () -> counter.get("x").asInt());
         }));
     }
 
