@@ -18,6 +18,7 @@ import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ser.BeanSerializerBuilder;
 import dev.quorate.checker.model.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -400,9 +401,10 @@ class WatchedCodeTest {
     void aRaceInAJarWithOnlyFinalFieldsIsFound() throws IOException {
         Constructor<?> service = new OwnJar().define("FinalFields").getConstructors()[0];
         assertHas(RACE, failure(counter(), () -> {
-            ObjectNode counter = JsonNodeFactory.instance.objectNode().put("x", 0);
-            Runnable inc = (Runnable) assertDoesNotThrow(() -> service.newInstance(counter, table(), table()));
-            return new Actions(inc, () -> counter.get("x").asInt());
+            BeanSerializerBuilder cell = new BeanSerializerBuilder(null);
+            cell.setFilterId(0);
+            Runnable inc = (Runnable) assertDoesNotThrow(() -> service.newInstance(cell, table(), table()));
+            return new Actions(inc, () -> (int) cell.getFilterId());
         }));
     }
 
