@@ -85,6 +85,7 @@ final class SnapshotCommand {
                     Path from,
             @Parameters(paramLabel = "FILE") Path file) {
         checkParent(file);
+        checkFileOrNothing(file);
         if (from == null) {
             return options.with(client -> attempt(() -> write(file, client::backup)));
         }
@@ -102,14 +103,16 @@ final class SnapshotCommand {
         });
     }
 
-    private static void checkReplaceable(Path file) throws IOException {
-        if (!Files.exists(file, NOFOLLOW_LINKS)) {
-            return;
-        } else if (!Files.isRegularFile(file)) {
+    private static void checkFileOrNothing(Path file) {
+        if (Files.exists(file, NOFOLLOW_LINKS) && !Files.isRegularFile(file)) {
             throw new UsageException("cannot write " + file + ": it is not a file");
         }
+    }
+
+    private static void checkReplaceable(Path file) throws IOException {
+        checkFileOrNothing(file);
         // A script may have made an empty file to reserve the name.
-        if (Files.size(file) > 0 && !BackupFile.looksLikeOne(file)) {
+        if (Files.exists(file) && Files.size(file) > 0 && !BackupFile.looksLikeOne(file)) {
             throw new UsageException("cannot write " + file + ": it exists, and is not a backup; name a new file");
         }
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The data folder of a stopped server, only for reading. No server can start with it until it is closed. */
 public final class StoppedFolder implements Closeable {
@@ -43,10 +44,14 @@ public final class StoppedFolder implements Closeable {
                                 () -> new DiskException("data folder " + path + " is in use; stop its server first")));
     }
 
-    /** Whether a path lies in the data folder of a server, be it stopped or not. Does not follow a link at its end. */
+    /** Whether an absolute path without links lies at any depth in the data folder of a server, be it stopped or not. */
     public static boolean isInADataFolder(Path file) {
-        return Files.exists(file.resolveSibling(FileNames.IDENTITY))
-                && Files.exists(file.resolveSibling(FileNames.LOCK));
+        Path folder = file.getParent();
+        return folder != null
+                && (Stream.of(FileNames.IDENTITY, FileNames.LOCK)
+                                .map(folder::resolve)
+                                .allMatch(Files::exists)
+                        || isInADataFolder(folder));
     }
 
     /** The disk for reading other files of the folder. */

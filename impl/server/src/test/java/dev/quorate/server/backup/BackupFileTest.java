@@ -160,9 +160,11 @@ class BackupFileTest {
             assertEquals("not to be lost", Files.readString(notes));
             site.restore(0, file);
             assertRefused("exists already", site.restore(2, file));
-            assertRefused(
-                    "in the data folder of a server",
-                    site.admin(2, "snapshot", "save", site.data(1).resolve("lock")));
+            for (String name : List.of("lock", "snapshots/received")) {
+                Path inside = site.data(1).resolve(name);
+                assertRefused("in the data folder of a server", site.admin(2, "snapshot", "save", inside));
+            }
+            assertRefused("it is not a file", Site.run(2, "snapshot", "save", "--from", site.data(1), folder));
         }
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
             out.writeInt(Backup.MAGIC);
