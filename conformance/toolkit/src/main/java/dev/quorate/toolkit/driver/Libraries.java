@@ -45,6 +45,12 @@ final class Libraries {
     /** The switch points of each library in the current race, skipped or not. */
     private final Map<String, Integer> switchPoints = new ConcurrentHashMap<>();
 
+    /**
+     * The libraries that have made a call since the last switch point. The next one counts for them, too: with only final
+     * fields, a jar has no point of its own, but once it is open, each of its calls to another library has one.
+     */
+    private final Set<String> callers = ConcurrentHashMap.newKeySet();
+
     /** Where the class under test comes from. */
     private volatile String home = JDK;
 
@@ -61,6 +67,7 @@ final class Libraries {
     void beginExecution(Object instance) {
         home = origin(instance.getClass());
         served.clear();
+        callers.clear();
     }
 
     void beforeCall() {
@@ -69,8 +76,7 @@ final class Libraries {
         }
         String caller = running();
         if (isLibrary(caller)) {
-            // With only final fields, a jar has no switch point. But it can have a race between two of its calls.
-            switchPoints.putIfAbsent(caller, 0);
+            callers.add(caller);
         } else {
             served.remove(Thread.currentThread());
         }
@@ -82,7 +88,9 @@ final class Libraries {
         if (!isLibrary(origin)) {
             return false;
         }
-        switchPoints.merge(origin, 1, Integer::sum);
+        callers.add(origin);
+        callers.forEach(library -> switchPoints.merge(library, 1, Integer::sum));
+        callers.clear();
         boolean skips = !served.add(Thread.currentThread());
         if (skips) {
             hasSkipped = true;
