@@ -124,6 +124,10 @@ final class ConcurrentCalls {
     private final Set<Contest.Accepted> acceptingAlone = new HashSet<>();
     private final Set<Contest.Accepted> acceptingInRaces = new HashSet<>();
     private final Contest.Patience patience = new Contest.Patience();
+
+    /** The middle rounds must not use up the time of the last one. */
+    private final Contest.Patience middlePatience = new Contest.Patience();
+
     private Iterator<Race> left;
     private int interleavings;
     private int budget;
@@ -275,7 +279,9 @@ final class ConcurrentCalls {
         refuseIfIdle();
         return covered()
                 + (notRaced.isEmpty() ? "" : "\n    not raced where disabled: " + String.join(", ", notRaced))
-                + (patience.isOverForSome() ? "\n    not finished in time: disabled actions after the threads" : "")
+                + (patience.isOverForSome() || middlePatience.isOverForSome()
+                        ? "\n    not finished in time: disabled actions after the threads"
+                        : "")
                 + (unwatched.isEmpty() ? "" : "\n    races inside these are not seen: " + String.join(", ", unwatched));
     }
 
@@ -525,7 +531,8 @@ final class ConcurrentCalls {
     private List<List<Actor>> next() {
         while (left.hasNext() && interleavings < budget) {
             end();
-            contest = new Contest(setting, left.next(), afterFailure, patience);
+            boolean isMiddle = round > 0 && round < LAST_ROUND;
+            contest = new Contest(setting, left.next(), afterFailure, isMiddle ? middlePatience : patience);
             executions = 0;
             libraries.beginRace(openIn(contest.race()));
             if (contest.rehearse(instance -> unwatched.addAll(Unwatched.in(instance)))) {
