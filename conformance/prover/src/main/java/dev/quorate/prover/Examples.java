@@ -3,7 +3,6 @@ package dev.quorate.prover;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.prover.logic.Solver;
-import dev.quorate.prover.logic.Sort;
 import dev.quorate.prover.logic.Structure;
 import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Spec;
@@ -30,9 +29,6 @@ record Examples(Proof proof, Solver solver) {
 
     private static final List<Size> SIZES = List.of(new Size(1, 1), new Size(2, 2), new Size(3, 3), new Size(5, 4));
     private static final Optional<Value> TRUE = Optional.of(Value.of(true));
-
-    /** An ASSUME about an operator is tried with the integers up to this one. */
-    private static final int SAMPLED = 20;
 
     /** Whether a small state allows an action, and the action changes it unless it never does. */
     boolean isPossible(Proof.Action action) {
@@ -142,16 +138,6 @@ record Examples(Proof proof, Solver solver) {
                 .flatMap(size -> find(formulas, size, constants.get()).stream())
                 .filter(found -> holdsWithoutBounds(obligation.goal().not(), found))
                 .findFirst();
-    }
-
-    /** Whether the model's constants satisfy the ASSUMEs as they are written, without the model's bounds. */
-    boolean satisfiesAssumptions() {
-        Structure constants = proof.signature().structure();
-        constants.add(Sort.INT, Value.of(SAMPLED));
-        // This adds their strings and negative numbers to the ranges.
-        constants.unknowns(proof.assumptions());
-        return proof.assumptions().stream().allMatch(each -> holdsAsFarAsKnown(each, constants))
-                && !constants.hasGuessed();
     }
 
     /** What a formula says about an operator can only be sampled. */

@@ -4,7 +4,6 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.logic.Solver;
 import dev.quorate.prover.logic.Term;
-import dev.quorate.prover.spec.Spec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,22 +29,15 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
      * @throws BadInputException if the ASSUMEs contradict each other or the model
      */
     static Verdict of(Proof proof, Solver solver, int effort, Consumer<String> progress) {
-        Examples examples = new Examples(proof, solver);
-        if (!areConsistent(proof, examples, solver)) {
-            return undecided(
-                    List.of(
-                            "The model's constants are not seen to satisfy the ASSUMEs as they are written. So the proof may be vacuous."));
+        List<String> sampled = new Witness(proof, solver, FIRST_LIMIT * effort).problems();
+        if (!sampled.isEmpty()) {
+            return undecided(sampled);
         }
+        Examples examples = new Examples(proof, solver);
         List<Obligation> doubtful = attempt(proof.obligations(), solver, FIRST_LIMIT, progress);
         progress.accept("examples");
-        // The model may break an ASSUME that neither TLC nor the prover can read.
-        boolean isModel = proof.unused().isEmpty()
-                || (proof.spec().assumptionsHold().isPresent()
-                        && proof.spec().overrides().isEmpty());
-        Optional<String> counterexample = isModel
-                ? examples.refute(stepsBehind(doubtful, proof, solver, progress))
-                        .or(() -> examples.refute(doubtful))
-                : Optional.empty();
+        Optional<String> counterexample =
+                examples.refute(stepsBehind(doubtful, proof, solver, progress)).or(() -> examples.refute(doubtful));
         if (counterexample.isPresent()) {
             return new Verdict(Status.FAILED, List.of(counterexample.get()), List.of());
         }
@@ -63,11 +55,7 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                         open.stream()
                                 .map(each -> "The solver has neither shown nor refuted that " + each + ".")
                                 .distinct(),
-                        Stream.of(
-                                isModel
-                                        ? suspicion.orElse(
-                                                "A lemma or a hint may help. For a plain file, so may --effort.")
-                                        : "No counterexample was sought, because an ASSUME cannot be checked in the model."))
+                        Stream.of(suspicion.orElse("A lemma or a hint may help. For a plain file, so may --effort.")))
                 .toList());
     }
 
@@ -82,17 +70,6 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                 .map(each -> each.onlyWith(proof.facts(each.given(), each.step())))
                 .toList();
         return attempt(withoutLemmas, solver, FIRST_LIMIT / 10, progress);
-    }
-
-    private static boolean areConsistent(Proof proof, Examples examples, Solver solver) {
-        Spec spec = proof.spec();
-        Optional<Boolean> hold = spec.assumptionsHold();
-        if (!hold.orElse(true)) {
-            throw new BadInputException("an ASSUME of " + spec.name() + " does not hold in the model");
-        } else if (solver.proves(proof.assumptions(), Term.FALSE, Solver.LITTLE_WORK)) {
-            throw new BadInputException("the ASSUMEs of " + spec.name() + " imply FALSE, and so would prove anything");
-        }
-        return (hold.isPresent() && spec.overrides().isEmpty()) || examples.satisfiesAssumptions();
     }
 
     /** An action that is never possible is most likely a mistake. One that only needs a larger state is fine. */

@@ -182,14 +182,16 @@ class ProverTest {
     void anAssumptionThatHoldsOnlyWithABoundProvesNothing() {
         assertTrue(rejection(bounded("ASSUME \\A i \\in Numbers : i <= 3")).contains("imply FALSE"));
         assertEnds(
-                Status.UNDECIDED, "as they are written", prove(bounded("ASSUME \\A i \\in Numbers : i - 40 <= Limit")));
+                Status.UNDECIDED,
+                "not shown to satisfy",
+                prove(bounded("ASSUME \\A i \\in Numbers : i - 40 <= Limit")));
     }
 
     @Test
     void aFalseAssumptionAboutAHiddenDefinitionProvesNothing() {
         assertEnds(
                 Status.UNDECIDED,
-                "as they are written",
+                "not shown to satisfy",
                 prove("F(i) == i + 7  Hidden == {\"F\"}  ASSUME \\A i \\in Nat : F(i) \\in 0..9"));
         assertTrue(rejection(bounded("B == Numbers  Hidden == {\"B\"}  ASSUME B \\subseteq 0..3"))
                 .contains("must not replace"));

@@ -37,12 +37,14 @@ import tla2sany.st.Location;
  * @param declared the constants and variables of the root module
  * @param hidden the constant definitions that stay unexpanded
  * @param replacements the definitions that take the place of others
+ * @param known the values that take the place of some expressions and constants
  * @param isNative whether TLC runs Java code in the place of a body. Its text may then be a mere stand-in
  */
 record Expander(
         Set<OpDeclNode> declared,
         Set<OpDefNode> hidden,
-        Map<OpDefNode, OpDefNode> replacements,
+        Map<SymbolNode, OpDefNode> replacements,
+        Function<SemanticNode, Optional<Value>> known,
         Predicate<SemanticNode> isNative) {
     static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "TLC");
 
@@ -84,6 +86,11 @@ record Expander(
         return expand(node, Scope.EMPTY);
     }
 
+    /** A use of a name without parameters. */
+    Expr use(SymbolNode symbol) {
+        return meaning(symbol, Scope.EMPTY, placeOf(symbol)).value();
+    }
+
     /** The body of a definition without parameters. */
     Expr body(OpDefNode definition) {
         OpDefNode meant = replacements.getOrDefault(definition, definition);
@@ -98,6 +105,10 @@ record Expander(
 
     private Expr expand(SemanticNode node, Scope scope) {
         Rewriter here = placeOf(node);
+        Optional<Value> value = scope.isInInstance() ? Optional.empty() : known.apply(node);
+        if (value.isPresent()) {
+            return here.literal(value.get());
+        }
         return switch (node) {
             case NumeralNode number when number.useVal() -> here.literal(Value.of(number.val()));
             case StringNode string -> here.literal(Value.of(string.getRep().toString()));
@@ -240,8 +251,13 @@ record Expander(
 
     private Meaning meaning(SymbolNode symbol, Scope scope, Rewriter here) {
         String name = symbol.getName().toString();
+        Optional<Value> value = scope.isInInstance() ? Optional.empty() : known.apply(symbol);
         if (scope.find(symbol).isPresent()) {
             return scope.find(symbol).get();
+        } else if (value.isPresent()) {
+            return Meaning.of(here.literal(value.get()));
+        } else if (symbol instanceof OpDeclNode && replacements.containsKey(symbol)) {
+            return meaning(replacements.get(symbol), Scope.EMPTY, here);
         } else if (symbol instanceof OpDeclNode && !declared.contains(symbol)) {
             return arguments -> here.unknown(name + " inside a module that is nested in an INSTANCE");
         } else if (symbol instanceof OpDeclNode || (hidden.contains(symbol) && !scope.isInInstance())) {

@@ -12,6 +12,8 @@ import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Makes the expressions of one place in a module. It writes the built-in operators of TLA+ with those of the prover. */
 record Rewriter(String place) {
@@ -113,7 +115,31 @@ record Rewriter(String place) {
     }
 
     Expr literal(Value value) {
-        return new Expr(Operator.LITERAL, value, List.of(), place);
+        return switch (value) {
+            case Value.SetValue set -> named(Operator.SET, "", literals(set.elements().stream()));
+            case Value.Seq tuple -> named(Operator.TUPLE, "", literals(tuple.elements().stream()));
+            case Value.Rec record ->
+                named(
+                        Operator.RECORD,
+                        "",
+                        literals(record.fields().entrySet().stream()
+                                .flatMap(field -> Stream.of(Value.of(field.getKey()), field.getValue()))));
+            case Value.Fun function -> table(function.mappings());
+            default -> new Expr(Operator.LITERAL, value, List.of(), place);
+        };
+    }
+
+    private List<Expr> literals(Stream<Value> values) {
+        return values.map(this::literal).toList();
+    }
+
+    private Expr table(Map<Value, Value> mappings) {
+        Expr argument = of(Operator.BOUND);
+        Expr body = literal(mappings.values().iterator().next());
+        for (Map.Entry<Value, Value> each : mappings.entrySet()) {
+            body = of(Operator.IF, of(EQUAL, argument, literal(each.getKey())), literal(each.getValue()), body);
+        }
+        return of(Operator.FUNCTION, argument, literal(Value.set(mappings.keySet())), body);
     }
 
     Expr unknown(String what) {

@@ -46,6 +46,8 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.ModelConfig;
 import tlc2.util.Context;
 import tlc2.util.Vect;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.IntValue;
 import tlc2.value.impl.OpValue;
 import tlc2.value.impl.StringValue;
 import util.UniqueString;
@@ -66,7 +68,7 @@ final class TlcReader implements Spec.Reader, Spec {
             "JavaTime");
 
     private final Map<String, Optional<Expr>> definitions = new HashMap<>();
-    private final Map<OpDefNode, OpDefNode> replaced = new HashMap<>();
+    private final Map<SymbolNode, OpDefNode> replaced = new HashMap<>();
     private final Set<OpDefNode> hidden = new HashSet<>();
     private Optional<Base> base = Optional.empty();
     private SpecEvaluator evaluator;
@@ -173,6 +175,7 @@ final class TlcReader implements Spec.Reader, Spec {
                 declared,
                 hidden,
                 replaced,
+                any -> Optional.empty(),
                 body -> body.getToolObject(tool) instanceof OpValue code && !Definitions.followsItsDefinition(code));
     }
 
@@ -301,15 +304,24 @@ final class TlcReader implements Spec.Reader, Spec {
 
     @Override
     public List<String> overrides() {
+        return Stream.concat(bounds().values().stream(), changedModules())
+                .distinct()
+                .toList();
+    }
+
+    private Map<String, String> bounds() {
         Map<String, String> all = changedDefinitions();
         all.keySet().removeAll(replacements().keySet());
         hidden.forEach(each -> all.remove(each.getName().toString(), "%s = %<s".formatted(each.getName())));
+        return all;
+    }
+
+    private Stream<String> changedModules() {
         ModelConfig model = evaluator.tool().getModelConfig();
-        Stream<String> inModules = Stream.<Map<?, ?>>of(model.getModOverrides(), model.getModConstants())
+        return Stream.<Map<?, ?>>of(model.getModOverrides(), model.getModConstants())
                 .flatMap(byModule -> byModule.keySet().stream())
                 .map(name -> "changes to the module " + name)
                 .sorted();
-        return Stream.concat(all.values().stream(), inModules).distinct().toList();
     }
 
     private boolean isChanged(SemanticNode node) {
@@ -359,8 +371,7 @@ final class TlcReader implements Spec.Reader, Spec {
                 if (definition == null
                         || definition.getLevel() != LevelConstants.ConstantLevel
                         || usesVariable(definition)
-                        || !evaluator.tool().getModelConfig().getModOverrides().isEmpty()
-                        || !evaluator.tool().getModelConfig().getModConstants().isEmpty()
+                        || changedModules().findAny().isPresent()
                         || reaches(definition, this::isChanged, new HashSet<>())
                         || Arrays.stream(definition.getParams()).anyMatch(each -> each.getArity() > 0)) {
                     throw new BadInputException(name.place()
@@ -434,19 +445,55 @@ final class TlcReader implements Spec.Reader, Spec {
 
     @Override
     public List<Assumption> assumptions() {
+        return assumptions(expander);
+    }
+
+    @Override
+    public synchronized List<Assumption> assumptionsInModel() {
+        Map<SymbolNode, OpDefNode> defined = new HashMap<>(replaced);
+        Map<String, String> overrides = evaluator.tool().getModelConfig().getOverrides();
+        for (OpDeclNode constant : evaluator.root().getConstantDecls()) {
+            Optional.ofNullable(overrides.get(constant.getName().toString()))
+                    .map(evaluator.root()::getOpDef)
+                    .ifPresent(by -> defined.put(constant, by));
+        }
+        return assumptions(new Expander(expander.declared(), Set.of(), defined, this::exactValue, expander.isNative()));
+    }
+
+    /** TLC's value of a constant, a number or a formula, unless it depends on a bound such as {@code Nat <- Few}. */
+    private Optional<Value> exactValue(SemanticNode node) {
+        Set<String> bounded =
+                bounds().keySet().stream().map(Expr::withoutInstance).collect(Collectors.toSet());
+        Predicate<SymbolNode> isBounded =
+                symbol -> bounded.contains(Expr.withoutInstance(symbol.getName().toString()));
+        if (usesVariable(node) || uses(node, isBounded, new HashSet<>())) {
+            return Optional.empty();
+        } else if (node instanceof SymbolNode symbol) {
+            return symbol.getArity() == 0
+                            && (symbol instanceof OpDeclNode || outsiders().anyMatch(symbol::equals))
+                    ? value(symbol.getName().toString(), List.of(), Map.of())
+                    : Optional.empty();
+        }
+        // TLC fails if the expression depends on a bound name.
+        return attempt(() -> evaluator.tool().eval(node, Context.Empty, TLCState.Empty))
+                .filter(value -> value instanceof BoolValue || value instanceof IntValue)
+                .filter(any -> changedModules().findAny().isEmpty())
+                .map(TlcValues::toValue);
+    }
+
+    private List<Assumption> assumptions(Expander reader) {
         Stream<Assumption> written = Arrays.stream(module.getAssumptions())
-                .map(each -> new Assumption(expander.expand(each.getAssume()), text(each.getAssume())));
-        return Stream.concat(written, outsiders().map(this::isOutside).sorted(Comparator.comparing(Assumption::text)))
+                .map(each -> new Assumption(reader.expand(each.getAssume()), text(each.getAssume())));
+        Stream<Assumption> implied = outsiders().map(each -> isOutside(each, reader));
+        return Stream.concat(written, implied.sorted(Comparator.comparing(Assumption::text)))
                 .toList();
     }
 
-    private Assumption isOutside(OpDefNode outsider) {
-        Rewriter here = Expander.placeOf(outsider);
-        String name = outsider.getName().toString();
+    private static Assumption isOutside(OpDefNode outsider, Expander reader) {
         SemanticNode set = excluded(outsider).orElseThrow();
         return new Assumption(
-                here.builtIn("\\notin", List.of(here.named(Operator.CONSTANT, name, List.of()), expander.expand(set))),
-                name + " \\notin " + text(set));
+                Expander.placeOf(outsider).builtIn("\\notin", List.of(reader.use(outsider), reader.expand(set))),
+                outsider.getName() + " \\notin " + text(set));
     }
 
     /** The source of a formula, in one line. */
@@ -499,13 +546,10 @@ final class TlcReader implements Spec.Reader, Spec {
     }
 
     @Override
-    public synchronized Optional<Boolean> assumptionsHold() {
-        List<Optional<Boolean>> all = Arrays.stream(evaluator.root().getAssumptions())
-                .map(each -> attempt(() -> evaluator.tool().isValid(each.getAssume())))
-                .toList();
-        return all.contains(Optional.of(false))
-                ? Optional.of(false)
-                : Optional.of(true).filter(any -> !all.contains(Optional.empty()));
+    public synchronized boolean breaksAssumption() {
+        return Arrays.stream(evaluator.root().getAssumptions())
+                .anyMatch(each -> !attempt(() -> evaluator.tool().isValid(each.getAssume()))
+                        .orElse(true));
     }
 
     @Override

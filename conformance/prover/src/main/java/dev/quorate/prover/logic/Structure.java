@@ -49,7 +49,7 @@ public final class Structure {
 
     private boolean hasGuessed;
 
-    /** Whether TLC could not compute a value that was needed. */
+    /** Whether a value was needed that TLC could not compute, or was not asked for. */
     public boolean hasGuessed() {
         return hasGuessed;
     }
@@ -270,6 +270,9 @@ public final class Structure {
         }
         for (Term open : term.operands()) {
             if (!open.isLiteral()) {
+                hasGuessed |= open.sort() == Sort.INT
+                        && term.kind() == Term.Kind.APPLICATION
+                        && computed.containsKey(term.symbol());
                 Term cases = open.sort() == Sort.INT ? someValue(term.sort()) : null;
                 for (Term value : range(open.sort())) {
                     Term then = applied(term.map(each -> each.equals(open) ? value : each));

@@ -71,6 +71,9 @@ public interface Spec {
 
     List<Assumption> assumptions();
 
+    /** The same with the model's values and operators in the place of the constants, but without its {@link #overrides}. */
+    List<Assumption> assumptionsInModel();
+
     /** The body of a definition without parameters. */
     Optional<Expr> definition(String name);
 
@@ -82,8 +85,8 @@ public interface Spec {
     /** The model's other changes to definitions, such as {@code Ballot <- Few}. Only TLC's evaluator sees them. */
     List<String> overrides();
 
-    /** Whether the ASSUMEs and AXIOMs hold in the model; empty if TLC cannot evaluate one. */
-    Optional<Boolean> assumptionsHold();
+    /** Whether TLC finds an ASSUME or AXIOM to be false in the model. */
+    boolean breaksAssumption();
 
     /**
      * Whether a definition allows a step; empty if TLC cannot evaluate it. Of a temporal formula, only the conjuncts about the

@@ -61,7 +61,7 @@ public final class Scope {
     }
 
     /** With a name that has one value in a whole step. */
-    Scope withParameter(Expr bound, Symbolic element) {
+    public Scope withParameter(Expr bound, Symbolic element) {
         return new Scope(state, this, bound, element, true);
     }
 

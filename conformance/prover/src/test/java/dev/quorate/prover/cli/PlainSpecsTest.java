@@ -151,7 +151,7 @@ class PlainSpecsTest {
         ====""");
         Files.writeString(
                 module.resolveSibling("Clock.cfg"), "INIT Init NEXT Next INVARIANT Inv CONSTANT Node <- Three");
-        prove().assertEnds(3, "not seen to satisfy");
+        prove().assertEnds(3, "not shown to satisfy");
     }
 
     @Test
