@@ -238,7 +238,10 @@ public final class FolderChecks {
         }
         ModuleTexts modules;
         try {
-            modules = new ModuleTexts(model.module(), checksOf(model).library());
+            modules = new ModuleTexts(
+                    model.module(),
+                    checksOf(model).library(),
+                    checksOf(model).tlc().jars());
         } catch (BadInputException e) {
             return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));
         }

@@ -86,7 +86,7 @@ final class SpecSyntax implements Syntax {
     @Override
     public Translated translate(String module, List<String> options) {
         if (STARTS_TLC.matcher(module).find()) {
-            return new Translated(Optional.empty(), "the options -spec and -myspec are not supported");
+            return Translated.failed("the options -spec and -myspec are not supported");
         }
         // It wants the name of a file, complains that there is none, and reads the text all the same.
         Translator translator = new Translator(
@@ -96,14 +96,14 @@ final class SpecSyntax implements Syntax {
             boolean isDone = translator.translate(new ValidationCallBack.Noop());
             Optional<String> error =
                     translator.getErrors().stream().map(Object::toString).findFirst();
-            return new Translated(
-                    Optional.ofNullable(translator.getOutput()).filter(text -> isDone && error.isEmpty()),
-                    error.orElse("the translator gives no reason"));
+            return isDone
+                    ? new Translated(Optional.of(translator.getOutput()), error)
+                    : Translated.failed(error.orElse("the translator gives no reason"));
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (RuntimeException | Error e) {
             // It throws a plain Error for some mistakes in an algorithm.
-            return new Translated(Optional.empty(), "the translator has failed with " + e);
+            return Translated.failed("the translator has failed with " + e);
         }
     }
 }

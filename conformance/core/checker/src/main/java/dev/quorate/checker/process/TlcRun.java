@@ -183,7 +183,7 @@ public final class TlcRun {
 
     private TlcResult run(Workspace workspace, String job) throws IOException {
         long start = System.nanoTime();
-        ModuleTexts modules = new ModuleTexts(model.module(), library);
+        ModuleTexts modules = new ModuleTexts(model.module(), library, options.jars());
         Process process = workspace.start(command(workspace.folder, job, modules), home());
         if (options.jars().isEmpty() && options.properties().containsKey("tlc2.tool.queue.IStateQueue")) {
             String ignored = "the bundled TLC always searches breadth first; IStateQueue needs --tla2tools";

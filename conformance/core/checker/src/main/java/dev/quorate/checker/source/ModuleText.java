@@ -21,6 +21,8 @@ public final class ModuleText {
     private static final Pattern PLACE = Pattern.compile("\\s*(?:at )?line (\\d+), col(?:umn)? \\d+");
     private static final Pattern ASSUME = Pattern.compile("\\bASSUM(?:E|PTION)\\b(?:\\s+(\\w+)\\s*==)?");
     private static final char INVALID = '\uFFFD';
+    private static final String UNREADABLE = "\nIf it needs a newer translator, choose that with --tla2tools."
+            + " To check the translation alone, remove the dashes before the word algorithm or fair.";
 
     final String name;
     final Path file;
@@ -135,10 +137,11 @@ public final class ModuleText {
     /**
      * Writes Unicode symbols in ASCII, and translates a PlusCal algorithm that has no translation.
      *
+     * @param jar an official TLC, whose translator takes the place of the bundled one
      * @return how the module's own translation differs from its algorithm
      * @throws BadInputException if the algorithm has an error, and the module a place for its translation
      */
-    Optional<PlusCal.Difference> translate() {
+    Optional<PlusCal.Difference> translate(Optional<Path> jar) {
         Optional<Matcher> algorithm = algorithm();
         Optional<Matcher> old = PlusCal.find(PlusCal.TRANSLATION, written);
         if (Unicode.isIn(code)
@@ -159,16 +162,17 @@ public final class ModuleText {
                     "the PlusCal algorithm is ignored, because the module has variables or an Init of its own, and no"
                             + " lines  \\* BEGIN TRANSLATION  and  \\* END TRANSLATION"));
         }
-        Syntax.Translated fresh = Syntax.with(syntax -> PlusCal.translate(syntax, text, List.of()));
-        if (fresh.text().isEmpty()) {
-            error = Optional.of(withLine(fresh.error(), algorithm.get()));
+        boolean isTranslated = old.filter(
+                        found -> !ModelFile.code(found.group("body")).isBlank())
+                .isPresent();
+        Syntax.Translated fresh = PlusCal.translate(text, jar);
+        if (isTranslated && fresh.text().isPresent()) {
+            return PlusCal.compare(text, fresh);
+        } else if (fresh.error().isPresent()) {
+            error = Optional.of(withLine(fresh.error().get(), algorithm.get()));
             if (old.isPresent()) {
-                throw new BadInputException(error.get()
-                        + "\nTo check the translation alone, remove the dashes before the word algorithm or fair.");
+                throw new BadInputException(error.get() + (isTranslated ? UNREADABLE : ""));
             }
-        } else if (old.isPresent() && !ModelFile.code(old.get().group("body")).isBlank()) {
-            return Syntax.with(
-                    syntax -> PlusCal.compare(syntax, text, fresh.text().get()));
         } else {
             requireNoTabInString();
             String translated = fresh.text().get();

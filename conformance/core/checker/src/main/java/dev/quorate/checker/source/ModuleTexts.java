@@ -62,13 +62,19 @@ public final class ModuleTexts {
     private final List<String> stale = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
+    /** The modules for the bundled TLC. */
+    public ModuleTexts(Path root, List<Path> library) {
+        this(root, library, List.of());
+    }
+
     /**
      * Reads a module and those that it uses. TLC will report a module that is missing.
      *
      * @param library the folders and jars in which modules are looked up
+     * @param jars those of {@code --tla2tools}. The first one translates PlusCal
      * @throws BadInputException if a file cannot be read, or if a PlusCal algorithm has an error
      */
-    public ModuleTexts(Path root, List<Path> library) {
+    public ModuleTexts(Path root, List<Path> library, List<Path> jars) {
         files = new ModuleFiles(root, library);
         add(files.rootName());
         following.forEach((name, module) -> {
@@ -84,7 +90,7 @@ public final class ModuleTexts {
             }
         });
         for (ModuleText module : modules.values()) {
-            module.translate().ifPresent(difference -> report(module, difference));
+            module.translate(jars.stream().findFirst()).ifPresent(difference -> report(module, difference));
             module.error().ifPresent(error -> warnings.add("warning: " + error));
         }
         if (!empty.isEmpty()) {
@@ -146,6 +152,7 @@ public final class ModuleTexts {
             stale.add("""
                     %s. Translate it again, with  java -cp tla2tools.jar pcal.trans -nocfg %s
                     or delete the lines between BEGIN TRANSLATION and END TRANSLATION; Quorate then translates it in memory.
+                    If it needs an option such as -wf, add the comment  PlusCal options (-wf)
                     If you have edited the translation on purpose, begin it with  \\* BEGIN TRANSLATION %s""".formatted(what, module.file.getFileName(), PlusCal.UNCHECKED));
         } else {
             warnings.add("warning: " + what);

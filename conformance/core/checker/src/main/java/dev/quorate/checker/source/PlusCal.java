@@ -1,6 +1,11 @@
 package dev.quorate.checker.source;
 
+import dev.quorate.checker.model.Folders;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,10 +20,10 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * Compares the translation in a module with a new translation of its PlusCal algorithm.
+ * Translates a PlusCal algorithm, and decides whether the translation in its module belongs to it.
  *
- * <p>The checksums alone cannot tell. Many modules have none, and in half of those of tlaplus/Examples that have one,
- * it differs although the translation is current. So they only serve to excuse a difference.
+ * <p>The checksums alone cannot tell. Many modules have none, each version of the translator computes its own, and none
+ * covers the whole algorithm. So the definitions are compared, and the checksums only excuse a difference.
  */
 final class PlusCal {
     static final Pattern ALGORITHM = Pattern.compile("--(fair\\s+)?algorithm\\s");
@@ -28,9 +33,6 @@ final class PlusCal {
 
     /** The Toolbox writes this for an author who does not want the translation to be compared. */
     static final String UNCHECKED = "(chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)";
-
-    /** The options that change a translation, and that an author may have given on the command line. */
-    private static final List<String> OPTIONS = List.of("-wf", "-sf", "-wfNext", "-noDoneDisjunct");
 
     /** Older translators do not write these, or write their text into Next. */
     private static final Set<String> OPTIONAL = Set.of("Termination", "Terminating");
@@ -46,84 +48,97 @@ final class PlusCal {
      */
     record Difference(boolean isStale, String what) {}
 
-    /** Translates an algorithm. Where labels are missing, its author must have let the translator add them. */
-    static Syntax.Translated translate(Syntax syntax, String module, List<String> options) {
-        Syntax.Translated plain = syntax.translate(module, options);
-        Optional<Matcher> old = find(TRANSLATION, module);
-        return plain.text().isEmpty()
-                        && old.filter(found -> found.group("body").contains("\"Lbl_"))
-                                .isPresent()
-                ? syntax.translate(
-                        module,
-                        Stream.concat(options.stream(), Stream.of("-label")).toList())
-                : plain;
+    /**
+     * Translates an algorithm. Where labels are missing, its author must have let the translator add them.
+     *
+     * @param jar an official TLC; empty for the bundled one
+     */
+    static Syntax.Translated translate(String module, Optional<Path> jar) {
+        List<String> options = find(TRANSLATION, module)
+                .filter(old -> old.group("body").contains("\"Lbl_"))
+                .map(_ -> List.of("-label"))
+                .orElse(List.of());
+        Syntax.Translated bundled = Syntax.with(syntax -> syntax.translate(module, options));
+        if (jar.isEmpty() || fits(module, bundled)) {
+            return bundled;
+        }
+        Syntax.Translated official = translateWith(jar.get(), module, options);
+        boolean sharesBug = bundled.text().isPresent()
+                && bundled.error().isPresent()
+                && official.text().filter(text -> !fits(text, bundled)).isPresent();
+        return sharesBug ? bundled : official;
     }
 
-    /**
-     * Compares two texts of a module, which both have a translation.
-     *
-     * @param fresh the result of translating it without options
-     */
-    static Optional<Difference> compare(Syntax syntax, String module, String fresh) {
-        if (definitions(syntax, module).isEmpty()) {
+    private static boolean fits(String module, Syntax.Translated fresh) {
+        return TRANSLATION.matcher(module).find()
+                && fresh.text().isPresent()
+                && compare(module, fresh).isEmpty();
+    }
+
+    private static Syntax.Translated translateWith(Path jar, String module, List<String> options) {
+        try {
+            Path folder = Files.createTempDirectory("quorate-pluscal-");
+            try {
+                Path file = Files.writeString(folder.resolve("Algorithm.tla"), module);
+                Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+                List<String> command = new ArrayList<>(List.of(java.toString(), "-cp", jar.toString(), "pcal.trans"));
+                command.addAll(options);
+                command.addAll(List.of("-nocfg", file.toString()));
+                Process process =
+                        new ProcessBuilder(command).redirectErrorStream(true).start();
+                String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                return process.onExit().join().exitValue() == 0
+                        ? new Syntax.Translated(
+                                Optional.of(Files.readString(file).replace("\r\n", "\n")), Optional.empty())
+                        : Syntax.Translated.failed(output.substring(Math.max(0, output.indexOf("Unrecoverable"))));
+            } finally {
+                Folders.delete(folder);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run the translator of " + jar, e);
+        }
+    }
+
+    /** Compares the translation in a module with a new one. */
+    static Optional<Difference> compare(String module, Syntax.Translated translated) {
+        String fresh = translated.text().orElseThrow();
+        Map<String, List<String>> before = definitions(module);
+        Map<String, List<String>> after = definitions(fresh);
+        if (before.isEmpty()) {
             return Optional.of(
                     new Difference(false, "the translation does not parse, so it was not compared with the algorithm"));
         }
-        List<String> changed = changed(syntax, module, fresh);
+        List<String> changed = changed(before, after);
         if (changed.isEmpty()) {
             return Optional.empty();
         }
-        String what = "the translation differs from the PlusCal algorithm in "
-                + String.join(", ", changed.subList(0, Math.min(changed.size(), MOST_NAMES)));
-        Optional<String> excuse = excuse(syntax, module, fresh, changed);
-        String remark = excuse.or(() -> adviceOnOptions(syntax, module))
-                .map("; "::concat)
-                .orElse("");
-        return Optional.of(new Difference(excuse.isEmpty(), what + remark));
-    }
-
-    /** Why a translation may differ although its algorithm has not changed. */
-    private static Optional<String> excuse(Syntax syntax, String module, String fresh, List<String> changed) {
         Matcher old = find(TRANSLATION, module).orElseThrow();
         boolean isEdited = !checksum("tla", module).equals(Optional.of(crc(old.group("body"))));
-        Map<String, List<String>> before = definitions(syntax, module);
-        Map<String, List<String>> after = definitions(syntax, fresh);
         // The checksum of an algorithm covers neither all of its fairness, nor the columns of its bullets.
         Predicate<String> escapesChecksum = name -> name.equals("Spec")
                 || flat(before.getOrDefault(name, List.of())).equals(flat(after.getOrDefault(name, List.of())));
+        String excuse = "";
         if (old.group("checksums").contains("STRING")) {
-            return Optional.of("its first line allows that");
-        } else if (hasChecksumOf(module, fresh) && isEdited) {
-            return Optional.of("by its checksums, it was edited by hand");
-        } else if (hasChecksumOf(module, fresh) && changed.stream().noneMatch(escapesChecksum)) {
-            return Optional.of("by its checksums, another version of the translator wrote it");
+            excuse = "; its first line allows that";
+        } else if (hasChecksumOf(module, fresh) && (isEdited || changed.stream().noneMatch(escapesChecksum))) {
+            excuse = "; by its checksum, it was edited by hand, or another version of the translator wrote it";
         } else if (isEdited && !after.isEmpty() && Collections.disjoint(changed, after.keySet())) {
-            return Optional.of("the algorithm lacks this, so it may have been added by hand");
+            excuse = "; the algorithm lacks this, so it may have been added by hand";
         }
-        return Optional.empty();
+        String what = "the translation differs from the PlusCal algorithm in "
+                + String.join(", ", changed.subList(0, Math.min(changed.size(), MOST_NAMES)));
+        String remark = translated.error().isPresent() ? "; older translators get a goto after a call wrong" : "";
+        return Optional.of(new Difference(excuse.isEmpty(), what + excuse + remark));
     }
 
-    /** An option that would give this translation is no excuse: it looks the same if the author has removed {@code fair}. */
-    private static Optional<String> adviceOnOptions(Syntax syntax, String module) {
-        return OPTIONS.stream()
-                .filter(option -> translate(syntax, module, List.of(option))
-                        .text()
-                        .filter(other -> changed(syntax, module, other).isEmpty())
-                        .isPresent())
-                .findFirst()
-                .map(option -> "if it was translated with the option %s, add the comment  PlusCal options (%s)"
-                        .formatted(option, option));
-    }
-
+    /** TLC 1.8 gives each {@code --fair algorithm} the checksum of the word "fair", which shows nothing. */
     private static boolean hasChecksumOf(String module, String fresh) {
-        Optional<String> recorded = checksum("pcal", module);
+        Optional<String> recorded = checksum("pcal", module).filter(sum -> !sum.equals(crc("fair")));
         return recorded.isPresent() && recorded.equals(checksum("pcal", fresh));
     }
 
     /** The names of the definitions that differ. */
-    private static List<String> changed(Syntax syntax, String module, String fresh) {
-        Map<String, List<String>> before = definitions(syntax, module);
-        Map<String, List<String>> after = definitions(syntax, fresh);
+    private static List<String> changed(Map<String, List<String>> before, Map<String, List<String>> after) {
         if (!before.containsKey("Terminating") && after.containsKey("Terminating")) {
             List<String> terminating = after.get("Terminating");
             after.computeIfPresent(
@@ -148,11 +163,11 @@ final class PlusCal {
     }
 
     /** The tokens of each part of a translation, without what depends on the version of the translator. After a syntax error, there are none. */
-    private static Map<String, List<String>> definitions(Syntax syntax, String module) {
+    private static Map<String, List<String>> definitions(String module) {
         String body = find(TRANSLATION, module).orElseThrow().group("body");
         Map<String, List<String>> found = new LinkedHashMap<>();
-        for (Syntax.Unit unit :
-                syntax.units("---- MODULE Translation ----\n" + body + "====").orElse(List.of())) {
+        for (Syntax.Unit unit : Syntax.with(syntax -> syntax.units("---- MODULE Translation ----\n" + body + "===="))
+                .orElse(List.of())) {
             found.computeIfAbsent(unit.name(), name -> new ArrayList<>()).addAll(normalized(unit.tokens()));
         }
         found.computeIfPresent("Spec", (name, spec) -> flat(spec));

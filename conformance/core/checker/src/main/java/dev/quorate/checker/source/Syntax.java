@@ -32,9 +32,14 @@ public interface Syntax {
     /**
      * What the translator makes of a module.
      *
-     * @param text the module with a new translation; empty if there is an error
+     * @param text the module with a new translation; empty if the algorithm has an error
+     * @param error why there is no text, or why it may only serve for a comparison
      */
-    record Translated(Optional<String> text, String error) {}
+    record Translated(Optional<String> text, Optional<String> error) {
+        public static Translated failed(String error) {
+            return new Translated(Optional.empty(), Optional.of(error));
+        }
+    }
 
     /** Translates the algorithm in a module, with options such as {@code -wf}. */
     Translated translate(String module, List<String> options);

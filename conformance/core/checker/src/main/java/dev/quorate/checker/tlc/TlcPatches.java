@@ -243,6 +243,12 @@ public final class TlcPatches {
                     "stmt",
                     "args",
                     "params"),
+            // 1524
+            call(
+                    "pcal/PcalFixIDs.FixCallGoto(",
+                    "pcal/PcalSymTab.UseThis",
+                    "tlc2/corrections/CallGotos.renamed",
+                    "ast"),
             // Simulations.
             call("tlc2/module/TLC.TLCSet(", "tlc2/tool/AbstractChecker.stop", "tlc2/additions/SearchOperators.stop"),
             before(SIMULATOR + "<init>(", RANDOMS + "beginSimulation", "seed"),

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.ModuleFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,8 +35,26 @@ class PlusCalTest {
             ====
             """;
 
+    /** Both processes have a label Work, so the translator renames the payer's. */
+    private static final String BANK = """
+            ---- MODULE Pump ----
+            EXTENDS Integers, Sequences
+            (* --algorithm Bank
+            variables balance = 0;
+            procedure audit() begin Note: return; end procedure;
+            process payer = "payer" begin
+              Ask: call audit(); goto Work;
+              Work: balance := balance - 1;
+            end process;
+            process clerk = "clerk" begin Work: skip; end process;
+            end algorithm *)
+            ====
+            """;
+
     private static final String TRANSLATED = translated(PUMP);
     private static final String PLAIN = TRANSLATED.replaceFirst("TRANSLATION .*", "TRANSLATION");
+
+    private static final Path JAR = ModuleFiles.onClassPath("pcal/trans.class").orElseThrow();
 
     @TempDir
     private Path folder;
@@ -83,6 +104,62 @@ class PlusCalTest {
     }
 
     @Test
+    void theChecksumThatAllFairAlgorithmsShareExcusesNothing() {
+        String fair = changed(TRANSLATED, "pcal\\) = \"\\w+", "pcal) = \"%x".formatted(checksumOfFair()));
+        Optional<String> fresh = Optional.of(fair.replace("' = level + 7", "' = level + 8"));
+        assertTrue(PlusCal.compare(fair, new Syntax.Translated(fresh, Optional.empty()))
+                .orElseThrow()
+                .isStale());
+    }
+
+    @Test
+    void whatTheBundledTranslatorGetsWrongIsRefused() throws IOException {
+        String error = read(BANK).algorithmError().orElseThrow();
+        assertTrue(error.startsWith("Pump.tla:7: ") && error.contains("--tla2tools"), error);
+        String foreign =
+                read(BANK.replace("goto Work", "goto Note")).algorithmError().orElseThrow();
+        assertTrue(foreign.contains("needs a label Note"), foreign);
+    }
+
+    @Test
+    void otherGotosAfterACallAreTranslated() throws IOException {
+        assertCurrent(BANK.replace("Work: skip", "Rest: skip"));
+        assertCurrent(BANK.replace("goto Work", "goto Done"));
+    }
+
+    @Test
+    void onlyTheRightTranslationOfSuchAnAlgorithmIsCurrent() throws IOException {
+        String right = translated(BANK);
+        assertCurrent(right);
+        assertEquals(Optional.empty(), readWithJar(right).stale());
+        assertStale("in Work_;", right.replace(":= balance - 1", ":= balance - 2"));
+        String wrong =
+                changed(right, "\\|->  \"Work_\"", "|->  \"Work\"").replaceFirst("TRANSLATION .*", "TRANSLATION");
+        assertStale("in Ask; older translators", wrong);
+    }
+
+    @Test
+    void aJarWithTheSameBugIsRefusedToo() throws IOException {
+        assertTrue(readWithJar(BANK).algorithmError().orElseThrow().contains("newer translator"));
+    }
+
+    /** As an official jar, the bundled one lacks our refusal of such a macro. That shows who has translated. */
+    @Test
+    void aJarOfTheUserTranslates() throws IOException {
+        String macro = PUMP.replace(
+                "begin\n", "macro m(i) begin with i \\in {1} do skip end with end macro;\nbegin Go: m(2);\n");
+        assertTrue(read(macro).algorithmError().isPresent());
+        String text = readWithJar(macro).own("Pump").orElseThrow().text();
+        assertEquals(macro, Files.readString(folder.resolve("Pump.tla")));
+        assertTrue(text.contains("Go == "), text);
+        assertTrue(readWithJar(text.replace(":= level + 7", ":= 7")).stale().isPresent());
+        String error = readWithJar(PUMP.replace("end if", "end while"))
+                .algorithmError()
+                .orElseThrow();
+        assertTrue(error.startsWith("Pump.tla:6: error in the PlusCal algorithm: Expected"), error);
+    }
+
+    @Test
     void placesAreThoseInTheAuthorsFile() throws IOException {
         long dry = TRANSLATED.lines().takeWhile(line -> !line.startsWith("Dry")).count() + 1;
         ModuleTexts modules = read(PUMP);
@@ -120,6 +197,16 @@ class PlusCalTest {
 
     private ModuleTexts read(String module) throws IOException {
         return new ModuleTexts(Files.writeString(folder.resolve("Pump.tla"), module), List.of());
+    }
+
+    private ModuleTexts readWithJar(String module) throws IOException {
+        return new ModuleTexts(Files.writeString(folder.resolve("Pump.tla"), module), List.of(), List.of(JAR));
+    }
+
+    private static long checksumOfFair() {
+        CRC32 crc = new CRC32();
+        crc.update("fair".getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
     }
 
     private static String changed(String text, String pattern, String replacement) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.model.ModuleFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -298,6 +299,20 @@ class PublishedSpecsTest {
         check("oven").assertEnds(1, "violates Mild", "Warm");
         write("oven/Oven.tla", OVEN.replace("heat :=", "heat"));
         check("oven").assertEnds(2, "Oven.tla:5: error in the PlusCal algorithm: Expected \":=\"");
+    }
+
+    /** The bundled translator refuses this macro, although it is harmless here. */
+    @Test
+    void anOfficialJarTranslatesAnAlgorithm() throws IOException {
+        write("oven/Oven.cfg", "SPECIFICATION Spec INVARIANT Mild");
+        module("oven/Oven", """
+                (* --algorithm Oven { variables heat = 0;
+                macro warm(i) { with (i \\in {1}) { heat := 3 } }
+                { Warm: warm(2) } } *)
+                Mild == heat = 0""");
+        check("oven").assertEnds(2, "a macro has the parameter i");
+        String jar = ModuleFiles.onClassPath("pcal/trans.class").orElseThrow().toString();
+        check("oven", "--tla2tools", jar).assertEnds(1, "violates Mild");
     }
 
     @Test
