@@ -47,7 +47,7 @@ class FramesTest {
                         Stream.of("show", "--html=" + page), files.stream().map(Path::toString));
                 assertEquals(0, Run.of(arguments.toArray(String[]::new)).status());
                 browser.driver().get(Browser.address(page) + "?embed");
-                browser.ask("puzzle && whatIf.follow(puzzle.solution.map(({line}) => line))");
+                browser.ask("puzzle && whatIf.showSolution(puzzle.solution.map(({line}) => line))");
                 ((List<?>) browser.ask(check)).forEach(what -> found.add(what.toString()));
             }
             assertEquals(List.of(), browser.errors());

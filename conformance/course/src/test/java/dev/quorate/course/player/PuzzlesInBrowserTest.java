@@ -135,19 +135,32 @@ class PuzzlesInBrowserTest {
     @Tag("long")
     void neitherUndoNorAReloadPassesTheSolutionOffAsTheReadersOwn() throws IOException {
         open(Repository.ROOT.resolve("traces/puzzles/always-answer.txt"));
+        move("crash n1");
         reader.click("#puzzle-give-up");
         browser.ask("player.goTo(player.trace.last)");
-        browser.await("location.hash.startsWith(`#step=${player.trace.last}`)");
-        assertEquals(false, browser.ask("location.hash.includes('&if=')"), "a reload would bring it back");
-        reader.click("#puzzle-again");
-        // Undo is disabled now, and only the real mouse respects that.
-        reader.hold("#what-if button:not([data-line])", () -> {});
-        assertEquals("", reader.text(RESULT));
-
-        move("crash n1");
         reader.click("#puzzle-again");
         reader.press("Undo");
+        assertEquals("These moves reach the goal.", reader.text(RESULT));
+        assertFalse(reader.text("#what-if").contains("Copy the link"));
+        reader.press("Undo");
         assertEquals("1 of 6 moves used, 5 left ", reader.text(COUNT));
+
+        reader.click("#puzzle-give-up");
+        // This timer expires after the one that changes the address.
+        browser.ask("new Promise(resolve => setTimeout(resolve, 200))");
+        reader.open((String) browser.ask("location.hash"));
+        assertEquals(List.of("crash n1"), browser.ask("whatIf.moves"));
+    }
+
+    @Test
+    @Tag("long")
+    void aSecondDeliverAllWhileTheFirstIsPlayedCostsNoMove() throws IOException {
+        open(Repository.ROOT.resolve("traces/puzzles/always-answer.txt"));
+        move("propose n1 x");
+        browser.ask("whatIf.take('stabilize').then(() => play(true, 1e6))");
+        reader.press("Deliver all");
+        assertEquals("2 of 6 moves used, 4 left ", reader.text(COUNT));
+        assertEquals(browser.ask("player.trace.last"), browser.ask("player.step"));
     }
 
     @Test

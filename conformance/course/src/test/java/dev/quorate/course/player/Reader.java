@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.openqa.selenium.By;
@@ -53,6 +54,31 @@ record Reader(Browser browser, Path page) {
                 .perform();
         meanwhile.run();
         new Actions(browser.driver()).release().perform();
+    }
+
+    /** Clicks twice with the real mouse. The first click has had its effect when the second comes. */
+    void doubleClick(String selector) {
+        String centre = "(box => [box.x + box.width / 2, box.y + box.height / 2])"
+                + "(document.querySelector(arguments[0]).getBoundingClientRect())";
+        List<?> at = (List<?>) browser.ask(centre, selector);
+        for (int count : List.of(1, 2)) {
+            for (String type : List.of("mousePressed", "mouseReleased")) {
+                browser.driver()
+                        .executeCdpCommand(
+                                "Input.dispatchMouseEvent",
+                                Map.of(
+                                        "type",
+                                        type,
+                                        "x",
+                                        at.get(0),
+                                        "y",
+                                        at.get(1),
+                                        "button",
+                                        "left",
+                                        "clickCount",
+                                        count));
+            }
+        }
     }
 
     /** Clicks a thing in the picture, and then a move in its menu. */

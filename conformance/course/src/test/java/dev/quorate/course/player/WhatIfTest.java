@@ -146,6 +146,16 @@ class WhatIfTest {
     }
 
     @Test
+    void aDoubleClickMakesOneMove() {
+        reader.show(0, 14);
+        reader.move("[data-node=n1]", "crash n1");
+        reader.doubleClick("#what-if [data-line=run]");
+        assertEquals(List.of("crash n1", "run"), browser.ask("(play(false), whatIf.moves)"));
+        reader.doubleClick("#what-if button:not([data-line])");
+        assertEquals(List.of(), browser.ask("whatIf.moves"), "each click on Undo counts");
+    }
+
+    @Test
     void messagesDoNotCoverEachOtherOnAPhone() {
         browser.resize(360, 844);
         try {

@@ -11,7 +11,7 @@ class CodePanel {
     /** @param actions by the type of the event, or of the message that a node receives */
     draw(trace, i, actions = {}) {
         const {type, message} = trace.event(i);
-        const action = actions[type === "Receive" ? message?.type : type];
+        const action = at(actions, type === "Receive" ? message?.type : type);
         const {fault} = trace.meta;
         this.section.hidden = !action && !fault;
         this.#show(".why", action?.why);
@@ -55,13 +55,15 @@ function linesOf(parts) {
     });
 }
 
+const withoutJavadocTags = comment => comment.replaceAll("* <p>", "* ").replace(/\{@\w+(?: |(\n *\* ))#?((?:[^{}]|\{[^{}]*})*)}/g, "$1`$2`");
+
 /** Splits code into parts, each with its `words` and perhaps a `kind`. */
 function coloured(source, words) {
     const parts = [];
     let end = 0;
     for (const found of source.matchAll(words)) {
         const kind = found[1] ? "comment" : found[2] ? "string" : "keyword";
-        parts.push({words: source.slice(end, found.index)}, {kind, words: found[0]});
+        parts.push({words: source.slice(end, found.index)}, {kind, words: found[0].startsWith("/**") ? withoutJavadocTags(found[0]) : found[0]});
         end = found.index + found[0].length;
     }
     return [...parts, {words: source.slice(end)}];

@@ -221,6 +221,7 @@ function drawAny(s) {
 }
 
 const DRAWINGS = {
+    __proto__: null,
     "raft": drawRaft,
     "raft-complete": drawRaft,
     "basic-paxos": drawBasicPaxos,

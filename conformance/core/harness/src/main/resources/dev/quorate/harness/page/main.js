@@ -78,18 +78,28 @@ player.addEventListener("step", ({detail}) => {
     byId("position").textContent = `Step ${step} of ${trace.last}`;
     byId("slider").value = step;
     byId("slider").setAttribute("aria-valuetext", `${step}: ${sentence(trace, step)}`);
-    // Browsers refuse to change the address very often.
-    clearTimeout(naming);
-    // After a reload, the moves of a puzzle's solution would count as the reader's own.
-    const moves = byId("puzzle-solution")?.hasChildNodes() ? "" : whatIf.inLink;
-    naming = setTimeout(() => narrator.isPreview || history.replaceState(null, "", `#step=${step}${moves}`), 150);
-    if (!isRestoring) {
-        withStorage(storage => storage.setItem(location.pathname, moves && `#step=${trace.last}${moves}`));
+    // The solution of a puzzle must not replace the reader's own moves.
+    if (!whatIf.isSolution) {
+        remember();
     }
     // These controls then stay, because one of them may have the focus.
     document.body.classList.toggle("branched", whatIf.inLink !== "" || document.body.matches(".branched"));
     draw(step > detail.from && player.first <= detail.from + 1);
 });
+
+/** Keeps the step and the moves for a reload, and for a chapter's link to this page. */
+function remember() {
+    const hash = fragment();
+    // Browsers refuse to change the address very often.
+    clearTimeout(naming);
+    naming = setTimeout(() => narrator.isPreview || history.replaceState(null, "", hash), 150);
+    if (!isRestoring) {
+        withStorage(storage => storage.setItem(location.pathname, whatIf.inLink && fragment(player.trace.last)));
+    }
+    if (isEmbedded) {
+        parent.postMessage({quorateFragment: narrator.isPreview ? "" : hash}, "*");
+    }
+}
 
 /** A paragraph may go on after a violation, which then stays in view. */
 function showProblems(trace, since, step) {
@@ -115,7 +125,7 @@ function draw(moves = false) {
     }
     lanes.draw(trace, step);
     valuesPanel.draw(trace, step, filter, other, player.first);
-    codePanel.draw(trace, step, sources[trace.meta.spec]);
+    codePanel.draw(trace, step, at(sources, trace.meta.spec));
 }
 
 // Another trace beside it.

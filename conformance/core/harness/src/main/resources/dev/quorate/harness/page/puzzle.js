@@ -5,8 +5,7 @@ class Puzzle {
     #puzzle;
     #whatIf;
 
-    /** The last step of the set-up. */
-    #from;
+    #isInView = false;
 
     #hints = element("ol", {class: "hints", "aria-label": "Hints", "aria-live": "polite"});
     #count = element("p", {id: "puzzle-count"});
@@ -15,8 +14,8 @@ class Puzzle {
 
     /** @param puzzle see Puzzle.java; `setUp` is its trace, in ITF */
     constructor(puzzle, setUp, whatIf) {
-        [this.#puzzle, this.#whatIf, this.#from] = [puzzle, whatIf, setUp.states.length - 1];
-        whatIf.limit = {from: this.#from, moves: puzzle.moves, bug: puzzle.bug, goal: puzzle.goal};
+        [this.#puzzle, this.#whatIf] = [puzzle, whatIf];
+        whatIf.limit = {from: setUp.states.length - 1, moves: puzzle.moves, bug: puzzle.bug, goal: puzzle.goal};
         document.body.classList.add("puzzle");
         // The introduction stays in view, so the narration need not begin with it.
         const {story} = setUp.states[0];
@@ -25,6 +24,7 @@ class Puzzle {
         byId("values").before(element("div", {id: "puzzle-side"}, whatIf.section, this.#progress()));
         player.addEventListener("step", () => this.#draw());
         whatIf.addEventListener("change", () => this.#draw());
+        new IntersectionObserver(entries => this.#isInView = entries.at(-1).isIntersecting).observe(document.body);
         // Another trace would run with the bug, too.
         document.addEventListener("drop", event => {
             event.preventDefault();
@@ -59,12 +59,8 @@ class Puzzle {
     }
 
     async #again() {
-        await this.#whatIf.follow([]);
-        if (this.#solution.children.length > 0) {
-            // "Undo" would bring the solution back as the reader's own moves.
-            this.#whatIf.clearUndo();
-            this.#solution.replaceChildren();
-        }
+        await this.#whatIf.clear();
+        this.#solution.replaceChildren();
     }
 
     #hint(button) {
@@ -91,13 +87,12 @@ class Puzzle {
             element("h2", {}, `A solution in ${solution.length} moves`),
             element("ol", {}, parts.map(({comment, lines}) => element("li", {}, withCode(comment), element("span", {class: "lines"}, lines.map(chipOfMove))))),
             whyTheRuleExists(reason));
-        await this.#whatIf.follow(solution.map(({line}) => line));
-        player.goTo(this.#from);
+        await this.#whatIf.showSolution(solution.map(({line}) => line));
         play(true, RUNNING_PACE);
     }
 
     #draw() {
-        const {moves: made, violated} = this.#whatIf;
+        const {moves: made, violated, isSolution} = this.#whatIf;
         const {moves, reason} = this.#puzzle;
         const left = moves - made.length;
         this.#count.replaceChildren(element("strong", {}, `${made.length} of ${moves} moves used, ${left} left `),
@@ -105,8 +100,7 @@ class Puzzle {
                 : element("span", {class: "quiet"}, "Back and Next show how the cluster got here."));
         // The steps of the last move may still be playing.
         const isOver = player.step === player.trace.last;
-        const isOwn = this.#solution.children.length === 0;
-        const state = isOver && violated ? (isOwn ? "solved" : "shown") : isOver && left <= 0 ? "failed" : "";
+        const state = isOver && violated ? (isSolution ? "shown" : "solved") : isOver && left <= 0 ? "failed" : "";
         if (state !== this.#result.className) {
             this.#result.className = state;
             this.#result.replaceChildren(...{
@@ -115,7 +109,8 @@ class Puzzle {
                 "failed": [element("p", {}, element("strong", {}, "No move is left. "), "Undo some moves, or try again.")],
                 "": [],
             }[state]);
-            if (state === "solved" || state === "failed") {
+            // This also scrolls the chapter, where the reader may be busy with something else.
+            if ((state === "solved" || state === "failed") && this.#isInView && !isRestoring) {
                 this.#result.firstChild.scrollIntoView({block: "nearest"});
             }
         }
@@ -123,20 +118,3 @@ class Puzzle {
 }
 
 const whyTheRuleExists = reason => element("p", {}, element("strong", {}, "Why the rule exists. "), withCode(reason));
-
-const chipOfMove = line => element("span", {}, moveInWords(line));
-
-/** A move in the words of the buttons that make it. */
-function moveInWords(line) {
-    const [verb, at, ...rest] = line.split(" ");
-    if (!at) {
-        return verb === "heal" ? "Heal all" : "Deliver all";
-    }
-    const words = rest[0] === "*" ? [verb === "heal" ? "Reconnect" : "Cut off"] : [{
-        propose: "Send request",
-        partition: rest.length > 0 ? "Cut off together with" : "Cut off",
-        cut: "Cut the link to",
-        heal: "Heal the link to",
-    }[verb] ?? wordsFor(verb), ...rest];
-    return `${at.replace("->", " to ")}: ${words.join(" ")}`;
-}

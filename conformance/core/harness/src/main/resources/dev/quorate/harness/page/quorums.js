@@ -58,7 +58,7 @@ class Quorums {
 
     #all(i) {
         const trace = this.#trace;
-        const deeds = this.#voters.map(name => DEEDS[trace.meta.spec.replace("-complete", "")]?.(trace.node(i, name)) ?? []);
+        const deeds = this.#voters.map(name => at(DEEDS, trace.meta.spec.replace("-complete", ""))?.(trace.node(i, name)) ?? []);
         const shared = [...new Set(deeds.flat().filter(Boolean))].map(deed => ({deed, members: this.#voters.filter((_, k) => deeds[k].includes(deed))}));
         const rows = this.#voters.map(name => rowOf(trace, i, name));
         const confirmed = rows.filter(({leads, matchIndex}) => leads && matchIndex).flatMap(leader => Array.from({length: lengthOf(leader)}, (_, k) =>

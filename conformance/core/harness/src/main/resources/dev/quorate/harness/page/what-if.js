@@ -19,7 +19,7 @@ class WhatIf extends EventTarget {
     /** The trace that the code has begun with: the recorded one, or a new cluster. */
     #begun = null;
 
-    /** What is shown: the `size` of a new cluster or 0, the `link` with the moves, the `itf`, and the `reason` of a run. */
+    /** What is shown: the `size` of a new cluster or 0, the `link` with the moves, the `itf`, the `reason` of a run, and `isSolution`. */
     #now = null;
 
     #past = [];
@@ -30,7 +30,7 @@ class WhatIf extends EventTarget {
         super();
         this.section = section;
         this.#compressed = compressed.trim();
-        section.append(element("p", {class: "what-if-tools"}), element("p", {role: "status"}));
+        section.append(element("p", {class: "what-if-tools"}), element("p", {role: "status"}), element("p", {id: "what-if-moves", class: "lines"}));
         player.addEventListener("trace", () => this.#traceChanged());
         player.addEventListener("step", () => {
             this.#problem = "";
@@ -50,6 +50,11 @@ class WhatIf extends EventTarget {
     /** The property that is violated after the reader's moves; empty if none is. */
     get violated() {
         return this.#now?.link ? this.#code.violated() : "";
+    }
+
+    /** Whether the moves are the given solution of a puzzle, and not the reader's own. */
+    get isSolution() {
+        return this.#now?.isSolution === true;
     }
 
     /** Whether a puzzle is solved, or its moves are used up. */
@@ -83,14 +88,13 @@ class WhatIf extends EventTarget {
         parts.slice(2).forEach((_, k) => this.#past.push({size, link: parts.slice(0, k + 2).join(";"), step: Infinity}));
     }
 
-    /** Makes these moves after the last recorded step, instead of the reader's. */
-    follow(lines) {
-        return this.#restart(0, lines.length > 0 ? [this.#recorded.states.length, ...lines].join(";") : "", Infinity);
+    clear() {
+        return this.#restart(0, "", Infinity);
     }
 
-    clearUndo() {
-        this.#past = [];
-        this.#draw();
+    /** Makes these moves after the last recorded step, instead of the reader's. */
+    showSolution(lines) {
+        return this.#restart(0, [this.#recorded.states.length, ...lines].join(";"), this.limit.from, true);
     }
 
     /** The `offers` after a step, each with a `line` and perhaps a `message`; or the `problem` why there are none. */
@@ -100,8 +104,13 @@ class WhatIf extends EventTarget {
     }
 
     /** Makes a move after a step, and plays what follows from it. */
-    async take(line, step = player.step) {
+    async take(line, after) {
+        if (playing && this.limit) {
+            // A quick reader would cut the last move short, and still pay for it.
+            player.goTo(player.trace.last);
+        }
         play(false);
+        const step = after ?? player.step;
         const problem = await this.#goTo(step) || this.#code.take(line);
         if (problem) {
             this.#say(sentenceOf(problem));
@@ -163,7 +172,7 @@ class WhatIf extends EventTarget {
     }
 
     /** Replaces all moves by those of a link, as far as they are possible. */
-    async #restart(size, link, step) {
+    async #restart(size, link, step, isSolution = false) {
         play(false);
         const refused = await this.#begin(size);
         if (refused) {
@@ -174,7 +183,7 @@ class WhatIf extends EventTarget {
         const made = this.#code.link();
         const {itf} = this.#begun;
         this.#past.push({...this.#now, step: player.step});
-        this.#show({size, link: made, itf: made ? this.#continued(itf, parseInt(made) - 1) : itf}, step);
+        this.#show({size, link: made, itf: made ? this.#continued(itf, parseInt(made) - 1) : itf, isSolution}, step);
         this.#say(problem && sentenceOf(problem));
     }
 
@@ -220,11 +229,13 @@ class WhatIf extends EventTarget {
         if (!this.isPossible) {
             return;
         }
-        const [tools, status] = this.section.children;
+        const [tools, status, moves] = this.section.children;
+        // A puzzle lists the moves itself.
+        moves.replaceChildren(...this.limit ? [] : this.moves.map(chipOfMove));
         const focused = tools.contains(document.activeElement) && document.activeElement.textContent;
-        const wanted = element("p", {}, this.#tools().filter(Boolean));
+        const wanted = element("p", {class: tools.className}, this.#tools().filter(Boolean));
         // While steps are played, a button that is replaced between press and release would lose its click.
-        if (wanted.innerHTML !== tools.innerHTML) {
+        if (!wanted.isEqualNode(tools)) {
             tools.replaceChildren(...wanted.childNodes);
             if (focused) {
                 // That button may be gone, or disabled. On another one, the next key would make a move.
@@ -267,14 +278,30 @@ class WhatIf extends EventTarget {
             !this.limit && move("Let it run", "run", "Messages arrive and timers expire, until nothing changes any more"),
             move("Deliver all", "stabilize", "All messages arrive, and their answers too. No timer expires"),
             tool("Undo", () => this.#undo(), {disabled: this.#past.length === 0}),
+            link && !this.isSolution && tool("Copy the link", event => copy(sharedLink(), event.target), {...minor, id: "copy"}),
             !this.limit && element("span", {}, "Start afresh with ",
                 SIZES.flatMap((each, k) => [k > 0 && " or ", tool(`${each} nodes`, () => restart(each, 0), minor)])),
             !this.limit && (size || link) && tool("Back to the original", original, minor),
-            link && tool("Copy the link", event => copy(location.href, event.target), {class: "link extra"}),
             link && tool("Save the trace", () => save(this.#code.trace(0), "what-if.itf.json", "application/json"), {class: "link extra"}),
         ];
     }
 }
+
+// A double click makes one move. Its second click would make another, or hit whatever was below the menu.
+let hasClickedMove = false;
+document.addEventListener("click", event => {
+    if (event.detail > 1 && hasClickedMove) {
+        event.stopPropagation();
+    } else {
+        hasClickedMove = event.target.closest("[data-line]") !== null;
+    }
+}, {capture: true});
+
+/** The end of the address for what is shown. */
+const fragment = (step = player.step) => `#step=${step}${whatIf.inLink}`;
+
+/** The address of what is shown, as a page of its own. */
+const sharedLink = () => Object.assign(new URL(location), {search: "", hash: fragment()}).href;
 
 /** The sizes of a new cluster. */
 const SIZES = [3, 5];
@@ -284,6 +311,23 @@ const keepInView = () => byId("stage").scrollIntoView({block: "nearest", behavio
 
 const capitalized = words => words.replace(/^./, first => first.toUpperCase());
 const sentenceOf = problem => `${capitalized(problem)}.`;
+
+const chipOfMove = line => element("span", {}, moveInWords(line));
+
+/** A move in the words of the buttons that make it. */
+function moveInWords(line) {
+    const [verb, at, ...rest] = line.split(" ");
+    if (!at) {
+        return {heal: "Heal all", stabilize: "Deliver all", run: "Let it run"}[verb];
+    }
+    const words = rest[0] === "*" ? [verb === "heal" ? "Reconnect" : "Cut off"] : [{
+        propose: "Send request",
+        partition: rest.length > 0 ? "Cut off together with" : "Cut off",
+        cut: "Cut the link to",
+        heal: "Heal the link to",
+    }[verb] ?? wordsFor(verb), ...rest];
+    return `${at.replace("->", " to ")}: ${words.join(" ")}`;
+}
 
 /** A trace as the Java code reads it, without what the page has added. */
 function plain({"#meta": meta, vars, states}) {

@@ -30,6 +30,15 @@ public final class Browser implements AutoCloseable {
 
     /** Starts the browser. If it is not installed, the test is skipped; in CI, it fails. */
     public static Browser start() {
+        return start(List.of("--hide-scrollbars"));
+    }
+
+    /** Starts a browser whose scroll bars take room, as on most desktops. */
+    public static Browser withScrollBars() {
+        return start(List.of());
+    }
+
+    private static Browser start(List<String> arguments) {
         Optional<File> driver = onPath("chromedriver");
         Optional<File> chromium = onPath("chromium").or(() -> onPath("google-chrome"));
         if (driver.isEmpty() || chromium.isEmpty()) {
@@ -42,7 +51,14 @@ public final class Browser implements AutoCloseable {
         ChromeOptions options = new ChromeOptions();
         options.setBinary(chromium.orElseThrow());
         // Root, as which CI runs, cannot use Chromium's sandbox.
-        options.addArguments("--headless=new", "--no-sandbox", "--disable-gpu", "--hide-scrollbars");
+        options.addArguments("--headless=new", "--no-sandbox", "--disable-gpu");
+        options.addArguments(arguments);
+        options.addArguments(
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-quic",
+                "--no-first-run");
         options.setCapability("goog:loggingPrefs", Map.of("browser", "ALL"));
         return new Browser(new ChromeDriver(
                 new ChromeDriverService.Builder()
