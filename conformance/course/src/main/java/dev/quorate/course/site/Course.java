@@ -65,6 +65,10 @@ public final class Course {
             Map<String, byte[]> files = new HashMap<>();
             TracePage.sharedFiles().forEach((name, text) -> files.put(name, text.getBytes(UTF_8)));
             Layout.sharedFiles().forEach((name, text) -> files.put(name, text.getBytes(UTF_8)));
+            // This page comes first, because it names the comparisons to which the quotations of the others link.
+            chapters().stream()
+                    .filter(file -> file.endsWith(Markdown.COMPARISONS))
+                    .forEach(links::include);
             chapters().forEach(links::include);
             for (Optional<Path> next = links.next(); next.isPresent(); next = links.next()) {
                 Path file = next.get();
@@ -74,8 +78,10 @@ public final class Course {
                                 ? Files.readAllBytes(file)
                                 : page(file).getBytes(UTF_8));
             }
-            for (Map.Entry<String, Path> player : links.players().entrySet()) {
-                files.put(player.getKey(), played(player.getValue()).getBytes(UTF_8));
+            for (Map.Entry<String, Links.Player> player : links.players().entrySet()) {
+                String page = layout.player(
+                        played(player.getValue().file()), player.getValue().chapter());
+                files.put(player.getKey(), page.getBytes(UTF_8));
             }
             return files;
         }
@@ -84,9 +90,7 @@ public final class Course {
             String name = root.relativize(file).toString();
             Optional<Links.Comparison> both = links.comparison(file);
             if (both.isPresent()) {
-                return layout.page(
-                        file,
-                        SideBySide.article(both.get().protocol(), both.get().files()));
+                return layout.page(file, SideBySide.article(both.get(), file, links));
             } else if (name.endsWith(".md")) {
                 return layout.page(file, new Markdown(file, links).article(glossary));
             }
@@ -115,10 +119,8 @@ public final class Course {
         private String listing(Path folder) throws IOException {
             return list(folder).stream()
                     .map(file -> {
-                        String name = escaped(file.getFileName().toString());
-                        return name.matches(".*\\.(tla|java|md|txt)")
-                                ? "<a href=\"%s\">%s</a>".formatted(links.address(folder, file), name)
-                                : name;
+                        String name = file.getFileName().toString();
+                        return name.matches(".*\\.(tla|java|md|txt)") ? links.link(folder, file, name) : escaped(name);
                     })
                     .collect(Collectors.joining("</li>\n<li>", "<ul><li>", "</li></ul>"));
         }

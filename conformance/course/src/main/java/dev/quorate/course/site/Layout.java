@@ -68,6 +68,16 @@ final class Layout {
         return PART.matcher(template).replaceAll(part -> Matcher.quoteReplacement(parts.get(part.group(1))));
     }
 
+    /** Adds links to the course and to its chapter to the page of a player, which is one folder deep. */
+    String player(String page, Path chapter) {
+        String wayBack = Stream.of(chapter.resolveSibling("README.md"), chapter)
+                .distinct()
+                .map(each -> "<a href=\"../%s\">%s</a>"
+                        .formatted(links.address(chapter, each), escaped(titles.getOrDefault(each, ""))))
+                .collect(Collectors.joining(" › "));
+        return page.replace("<header>", "<header>\n<p class=\"way-back\">" + wayBack + "</p>");
+    }
+
     private String neighbour(Path file, int distance, String relation, String label) {
         List<Path> chapters = List.copyOf(titles.keySet());
         int index = chapters.indexOf(file) + distance;

@@ -1,9 +1,12 @@
 package dev.quorate.course.site;
 
+import static dev.quorate.harness.page.TracePage.escaped;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,12 +25,23 @@ final class Links {
     private final Consumer<String> problems;
     private final Set<Path> included = new HashSet<>();
     private final Queue<Path> unwritten = new ArrayDeque<>();
-    private final Map<String, Path> players = new TreeMap<>();
+    private final Map<String, Player> players = new TreeMap<>();
 
-    private final Map<Path, Comparison> comparisons = new HashMap<>();
+    private final Map<Path, Comparison> comparisons = new TreeMap<>();
 
-    /** See {@link SideBySide#article}. */
-    record Comparison(String protocol, List<Path> files) {}
+    /** A scenario or a puzzle, and the first chapter that links to it. */
+    record Player(Path file, Path chapter) {}
+
+    /** @param files the modules of a spec, beginning with the main one, and then its Java class */
+    record Comparison(String protocol, List<Path> files) {
+        String title() {
+            return protocol + ": spec and code";
+        }
+
+        boolean isAbout(Path source) {
+            return source.equals(files.getFirst()) || source.equals(files.getLast());
+        }
+    }
 
     Links(Path root, Consumer<String> problems) {
         this.root = root;
@@ -46,20 +60,29 @@ final class Links {
     }
 
     /** The scenarios and puzzles that chapters link to, by the paths of their players. Each is one folder deep. */
-    Map<String, Path> players() {
+    Map<String, Player> players() {
         return players;
     }
 
-    /** Includes the page of a comparison, as if it were a chapter. Returns its address as seen from another one. */
-    String compare(Comparison comparison) {
+    /** Includes the page of a comparison, as if it were a chapter. */
+    Path compare(Comparison comparison) {
         String name = comparison.protocol().toLowerCase(Locale.ROOT).replaceAll("\\W+", "-");
         Path page = root.resolve(COURSE).resolve("spec-and-code-" + name + ".md");
         comparisons.put(page, comparison);
-        return address(page, page);
+        include(page);
+        return page;
     }
 
     Optional<Comparison> comparison(Path page) {
         return Optional.ofNullable(comparisons.get(page));
+    }
+
+    /** The HTML of a link to the comparison that has this main module or this class. */
+    Optional<String> linkToComparison(Path page, Path source) {
+        return comparisons.entrySet().stream()
+                .filter(entry -> entry.getValue().isAbout(source))
+                .findFirst()
+                .map(entry -> link(page, entry.getKey(), entry.getValue().title()));
     }
 
     /** The file that a relative link on a page means. If there is none, the link is reported. */
@@ -81,11 +104,23 @@ final class Links {
     String address(Path page, Path file) {
         if (isPlayed(page, file)) {
             String player = name(file).substring("traces/".length()).replace(".txt", ".html");
-            players.put(player, file);
-            return player;
+            players.putIfAbsent(player, new Player(file, page));
+            return encoded(player);
         }
         include(file);
-        return toRoot(page) + place(file);
+        return toRoot(page) + encoded(place(file));
+    }
+
+    /** Includes a file, and returns the HTML of a link to it from the page of another file. */
+    String link(Path from, Path to, String words) {
+        return "<a href=\"%s\">%s</a>".formatted(address(from, to), escaped(words));
+    }
+
+    /** A path as a URL. It has no character that HTML would need to escape. */
+    private static String encoded(String path) {
+        return URLEncoder.encode(path, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
     }
 
     /** The address of the site's folder as seen from the page of a file, such as {@code ../../}. */

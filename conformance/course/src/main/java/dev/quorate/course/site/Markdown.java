@@ -34,15 +34,16 @@ final class Markdown {
     private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
 
+    /** The frame gets the height of its page. A scroll bar would narrow the page, and so change that height. */
     private static final String PLAYER = """
             <figure class="player">
-            <iframe title="%1$s" data-src="%2$s?embed"></iframe>
+            <iframe title="%1$s" data-src="%2$s?embed" scrolling="no"></iframe>
             <figcaption>%1$s <a href="%2$s">Open on its own page</a></figcaption>
             </figure>
             """;
 
     /** Each row of this page's tables names a protocol, and links to its modules and its class. */
-    private static final String COMPARISONS = "spec-and-code.md";
+    static final String COMPARISONS = "spec-and-code.md";
 
     /** In a chapter, the living cluster takes the place of this recording. */
     private static final String RECORDING = "living-cluster.gif";
@@ -136,8 +137,8 @@ final class Markdown {
                 .flatMap(link -> links.target(file, link.getDestination()).stream())
                 .toList();
         HtmlInline link = new HtmlInline();
-        link.setLiteral("<a href=\"%s\"><b>%s</b></a>"
-                .formatted(links.compare(new Links.Comparison(text(name), files)), escaped(text(name))));
+        Path page = links.compare(new Links.Comparison(text(name), files));
+        link.setLiteral("<b>" + links.link(file, page, text(name)) + "</b>");
         name.insertAfter(link);
         name.unlink();
     }
@@ -175,9 +176,14 @@ final class Markdown {
         return Optional.of(info)
                 .filter(words -> words.length == 2)
                 .flatMap(words -> links.fromRoot(file, words[1]))
-                .map(source -> "<figure class=\"quotation\"><figcaption><a href=\"%s\">%s</a></figcaption>%s</figure>\n"
-                        .formatted(links.address(file, source), source.getFileName(), code))
+                .map(source -> "<figure class=\"quotation\"><figcaption>%s</figcaption>%s</figure>\n"
+                        .formatted(caption(source), code))
                 .orElse(code);
+    }
+
+    private String caption(Path source) {
+        return links.link(file, source, source.getFileName().toString())
+                + links.linkToComparison(file, source).map(link -> " · " + link).orElse("");
     }
 
     private static void replace(Node node, String html) {

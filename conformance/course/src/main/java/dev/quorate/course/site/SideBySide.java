@@ -21,6 +21,9 @@ final class SideBySide {
     private static final Pattern METHOD =
             Pattern.compile("(?m)(?:^    //.*\\n\\n)?(?:^    (?:/\\*| \\*|//|@).*\\n)*+^    \\w[^\\n;=(]*\\b(\\w+)\\(");
 
+    /** The line may end after the name of the tag, and its text may have a pair of braces. */
+    private static final Pattern INLINE_TAG = Pattern.compile("\\{@\\w+(?: |(\\n *\\* ))#?((?:[^{}]++|\\{[^{}]*})*+)}");
+
     /** The methods of {@code Protocol}. A spec's own {@code Step} is only a helper. */
     private static final Map<String, String> RENAMED = Map.of("step", "Next", "initial", "InitialNode");
 
@@ -71,15 +74,26 @@ final class SideBySide {
         return pieces;
     }
 
-    /** @param files the modules of the spec, and then the Java class */
-    static Article article(String protocol, List<Path> files) throws IOException {
+    /** Javadoc is meant to be rendered, and its tags are in the way of somebody who reads it as text. */
+    private static String withoutJavadocTags(String java) {
+        return INLINE_TAG.matcher(java.replace("* <p>", "* ")).replaceAll("$1`$2`");
+    }
+
+    static Article article(Links.Comparison comparison, Path page, Links links) throws IOException {
         List<String> texts = new ArrayList<>();
-        for (Path file : files) {
+        List<String> sources = new ArrayList<>();
+        for (Path file : comparison.files()) {
             texts.add(Files.readString(file));
+            sources.add(links.link(page, file, file.getFileName().toString()));
         }
-        List<Row> rows = rows(texts.subList(0, texts.size() - 1), texts.getLast());
-        String title = protocol + ": spec and code";
+        List<Row> rows = rows(texts.subList(0, texts.size() - 1), withoutJavadocTags(texts.getLast()));
+        String title = comparison.title();
         StringBuilder html = new StringBuilder("<h1>" + escaped(title) + "</h1>\n");
+        html.append("<p>The files: %s. See also %s and %s.</p>\n"
+                .formatted(
+                        String.join(", ", sources),
+                        links.link(page, page.resolveSibling(Glossary.FILE), "the glossary"),
+                        links.link(page, page.resolveSibling(Markdown.COMPARISONS), "the other protocols")));
         html.append(rows.stream()
                 .filter(Row::isPair)
                 .map(row -> "<a href=\"#%1$s\">%1$s</a>".formatted(row.name()))

@@ -1,5 +1,6 @@
 "use strict";
 // Loads each player when the reader comes near it, and gives it the height that it asks for.
+// The link below a player leads to what the player shows.
 
 const players = [...document.querySelectorAll(".player iframe")];
 
@@ -16,5 +17,7 @@ addEventListener("message", ({source, data}) => {
     const player = players.find(each => each.contentWindow === source);
     if (player && data?.quorateHeight > 0) {
         player.style.height = `${Math.ceil(data.quorateHeight)}px`;
+    } else if (player && data?.quorateFragment !== undefined) {
+        player.parentElement.querySelector("figcaption a").hash = data.quorateFragment;
     }
 });

@@ -16,7 +16,7 @@ const SLOWNESS = [100, 40, 20, 10, 4, 1];
 /** The cluster in time. To go back, it plays all moves again. */
 class Timeline {
     protocol = "raft";
-    moves = [...OPENING.moves];
+    moves = [];
     time = 0;
     view = null;
 
@@ -58,21 +58,29 @@ class Timeline {
         while (this.time < limit && !this.advance(Math.floor(this.time) + 1));
     }
 
-    /** Goes back to just before the reader's first move. */
     switchTo(protocol) {
         this.protocol = protocol;
-        const first = this.moves.find(move => !OPENING.moves.includes(move));
-        this.replay(first ? Math.max(0, first.at - 100) : OPENING.time);
+        this.replay(this.time);
     }
 
-    reset() {
-        this.moves = [...OPENING.moves];
-        this.replay(OPENING.time);
+    open({protocol = this.protocol, moves, time}) {
+        Object.assign(this, {protocol, moves});
+        this.replay(time);
+    }
+
+    /** The end of an address that leads to this moment. */
+    get fragment() {
+        return encodeURIComponent(JSON.stringify({protocol: this.protocol, moves: this.moves, time: Math.floor(this.time)}));
     }
 }
 
 const timeline = new Timeline();
-timeline.reset();
+try {
+    timeline.open(JSON.parse(decodeURIComponent(location.hash.slice(1))));
+} catch {
+    // The address names no moment, or has been cut short.
+    timeline.open({protocol: "raft", ...OPENING});
+}
 
 // The picture. Nodes and links keep their elements, because they can have the focus.
 
@@ -141,9 +149,18 @@ function drawView() {
     // Zab's messages travel inside those of a connection.
     const messages = timeline.view.flights.map(({message}) => message.message ?? message);
     packets.replaceChildren(...messages.map(message => drawPacket(message, rows.find(({name}) => name === message.from))));
-    const coming = timeline.moves.length - timeline.made;
-    byId("flights").textContent = `${coming > 0 ? `Replay: ${coming} more move${coming > 1 ? "s" : ""} to come. ` : ""}On the way: ${[...new Set(messages.map(message => `${nameOf(message)} ${gistOf(message)}`.trim()))].join(", ") || "nothing"}`;
+    byId("flights").textContent = flightsInWords(messages);
     drawNews();
+    parent.postMessage({quorateFragment: timeline.fragment}, "*");
+}
+
+/** There is room for about three lines. If the messages need more, only their names are given. */
+function flightsInWords(messages) {
+    const coming = timeline.moves.length - timeline.made;
+    const replay = coming > 0 ? `Replay: ${coming} more move${coming > 1 ? "s" : ""} to come. ` : "";
+    const inWords = describe => `${replay}On the way: ${[...new Set(messages.map(describe))].join(", ") || "nothing"}`;
+    const detailed = inWords(message => `${nameOf(message)} ${gistOf(message)}`.trim());
+    return detailed.length <= 130 ? detailed : inWords(nameOf);
 }
 
 function drawPacket(message, sender) {
@@ -225,7 +242,7 @@ const onClick = (selector, change) => document.querySelectorAll(selector)
 
 onClick("#switch button", protocol => timeline.switchTo(protocol));
 onClick("#moves button", line => timeline.move(line));
-onClick("#reset", () => timeline.reset());
+onClick("#reset", () => timeline.open(OPENING));
 onClick("#pause", () => isPaused = !isPaused);
 onClick("#earlier, #later", () => isPaused = true);
 onClick("#earlier", () => timeline.stepBack());
