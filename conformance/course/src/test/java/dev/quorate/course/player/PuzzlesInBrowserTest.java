@@ -153,7 +153,7 @@ class PuzzlesInBrowserTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aSecondDeliverAllWhileTheFirstIsPlayedCostsNoMove() throws IOException {
         open(Repository.ROOT.resolve("traces/puzzles/always-answer.txt"));
         move("propose n1 x");
