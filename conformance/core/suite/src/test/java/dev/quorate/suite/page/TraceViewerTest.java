@@ -187,31 +187,6 @@ class TraceViewerTest {
         assertEquals("big\n0 → 5", text("values-table"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"x'><b id=hit>&amp; #1%</b></script>", "constructor"})
-    void theTextOfATraceStaysText(String words) {
-        drop(words, """
-                {"#meta": {"spec": "@", "description": "Why @", "violates": "@"}, "vars": ["nodes", "network", "@"], "states": [
-                    {"nodes": {"#map": [["@", {"role": "A"}], ["n2", {"role": "A"}]]}, "network": {"#set": []}, "@": 1},
-                    {"#meta": {"event": {"type": "@", "node": "@"}}, "nodes": {"#map": [["@", {"role": "@"}], ["n2", {"role": "A"}]]},
-                        "network": {"#set": [{"type": "@", "from": "@", "to": "n2"}]}, "@": "@"}]}""".replace("@", words));
-        browser.await("player.trace.last === 1");
-        press(Keys.ARROW_RIGHT);
-        for (String part : List.of("title", "verdict", "choose", "sentence", "values-table")) {
-            assertTrue(text(part).contains(words), () -> part + ": " + text(part));
-        }
-        assertEquals(0L, browser.ask("document.querySelectorAll('#hit, [href], [src]').length"));
-    }
-
-    @Test
-    void theCommentOfAMethodHasNoJavadocTags() {
-        assertEquals(
-                "/** `n` votes.\n * See \n * `{a}`. */",
-                browser.ask(
-                        "coloured(arguments[0], JAVA_WORDS).map(({words}) => words).join('')",
-                        "/** {@code n} votes.\n * <p>See {@code\n * {a}}. */"));
-    }
-
     @Test
     void aLoopGoesOn() throws IOException {
         drop("loop", Files.readString(Repository.TRACES.root().resolve("raft/endless-split-vote" + Traces.SUFFIX)));
@@ -399,6 +374,31 @@ class TraceViewerTest {
         for (int first = 0; first < files.size(); first += 20) {
             assertEquals(true, browser.ask(script, samples, first));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x'><b id=hit>&amp; #1%</b></script>", "constructor"})
+    void theTextOfATraceStaysText(String words) {
+        drop(words, """
+                {"#meta": {"spec": "@", "description": "Why @", "violates": "@"}, "vars": ["nodes", "network", "@"], "states": [
+                    {"nodes": {"#map": [["@", {"role": "A"}], ["n2", {"role": "A"}]]}, "network": {"#set": []}, "@": 1},
+                    {"#meta": {"event": {"type": "@", "node": "@"}}, "nodes": {"#map": [["@", {"role": "@"}], ["n2", {"role": "A"}]]},
+                        "network": {"#set": [{"type": "@", "from": "@", "to": "n2"}]}, "@": "@"}]}""".replace("@", words));
+        browser.await("player.trace.last === 1");
+        press(Keys.ARROW_RIGHT);
+        for (String part : List.of("title", "verdict", "choose", "sentence", "values-table")) {
+            assertTrue(text(part).contains(words), () -> part + ": " + text(part));
+        }
+        assertEquals(0L, browser.ask("document.querySelectorAll('#hit, [href], [src]').length"));
+    }
+
+    @Test
+    void theCommentOfAMethodHasNoJavadocTags() {
+        assertEquals(
+                "/** `n` votes.\n * See \n * `{a}`. */",
+                browser.ask(
+                        "coloured(arguments[0], JAVA_WORDS).map(({words}) => words).join('')",
+                        "/** {@code n} votes.\n * <p>See {@code\n * {a}}. */"));
     }
 
     private static void open(String step) {
