@@ -72,7 +72,7 @@ public record Watches<C>(PSortedMap<String, PSet<Watches.Watch<C>>> byPath, PMap
      * The result of a client's return.
      *
      * @param watches with the client's watches, except for those that have fired
-     * @param missed the events that the client has missed
+     * @param missed the events that the client has missed. Like all events, they are only for a client that may read the znode
      */
     public record Resumed<C>(Watches<C> watches, List<Change> missed) {}
 
@@ -167,31 +167,33 @@ public record Watches<C>(PSortedMap<String, PSet<Watches.Watch<C>>> byPath, PMap
         Watches<C> rest = this;
         List<Change> missed = new ArrayList<>();
         for (String path : data) {
-            Optional<Kind> event = event(s, path, node -> node.content().mzxid() > seen, Kind.DATA_CHANGED);
-            event.ifPresent(kind -> missed.add(new Change(kind, path, List.of())));
+            Optional<Change> event = missed(s, path, node -> node.content().mzxid() > seen, Kind.DATA_CHANGED);
+            event.ifPresent(missed::add);
             rest = event.isPresent() ? rest : rest.add(connection, path, Type.DATA);
         }
         for (String path : absent) {
-            if (s.tree().get(path).isPresent()) {
-                missed.add(new Change(Kind.CREATED, path, List.of()));
-            } else {
-                rest = rest.add(connection, path, Type.DATA);
-            }
+            Optional<Change> event = s.tree().get(path).map(node -> change(Kind.CREATED, path, node));
+            event.ifPresent(missed::add);
+            rest = event.isPresent() ? rest : rest.add(connection, path, Type.DATA);
         }
         for (String path : children) {
-            Optional<Kind> event = event(s, path, node -> node.pzxid() > seen, Kind.CHILDREN_CHANGED);
-            event.ifPresent(kind -> missed.add(new Change(kind, path, List.of())));
+            Optional<Change> event = missed(s, path, node -> node.pzxid() > seen, Kind.CHILDREN_CHANGED);
+            event.ifPresent(missed::add);
             rest = event.isPresent() ? rest : rest.add(connection, path, Type.CHILDREN);
         }
         return new Resumed<>(rest, List.copyOf(missed));
     }
 
-    /** The change of a znode since the client has seen it. */
-    private static Optional<Kind> event(State s, String path, Predicate<Node> hasChanged, Kind change) {
+    /** The change of a znode since the client has seen it. A deletion is no secret: anybody can ask whether a znode exists. */
+    private static Optional<Change> missed(State s, String path, Predicate<Node> hasChanged, Kind kind) {
         Optional<Node> node = s.tree().get(path);
         return node.isEmpty()
-                ? Optional.of(Kind.DELETED)
-                : node.filter(hasChanged).map(changed -> change);
+                ? Optional.of(new Change(Kind.DELETED, path, Acl.OPEN))
+                : node.filter(hasChanged).map(changed -> change(kind, path, changed));
+    }
+
+    private static Change change(Kind kind, String path, Node node) {
+        return new Change(kind, path, node.content().acl());
     }
 
     private PSet<Watch<C>> watches(String path) {

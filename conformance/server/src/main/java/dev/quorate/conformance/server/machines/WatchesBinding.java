@@ -4,6 +4,7 @@ import dev.quorate.checker.value.Value;
 import dev.quorate.harness.binding.Constants;
 import dev.quorate.harness.binding.MachineBinding;
 import dev.quorate.harness.binding.SpecValue;
+import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.Change;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Watches;
@@ -120,7 +121,7 @@ public final class WatchesBinding extends MachineBinding {
             String missed = each.text("missed");
             Resumed<String> expected = missed.equals("Nothing")
                     ? new Resumed<>(Watches.<String>none().add("client", path(watch), type(watch)), List.of())
-                    : new Resumed<>(Watches.none(), List.of(new Change(SpecTree.kind(missed), path(watch), List.of())));
+                    : new Resumed<>(Watches.none(), List.of(new Change(SpecTree.kind(missed), path(watch), Acl.OPEN)));
             step.covers("missed " + missed);
             step.compare("resumed", expected, resumed);
         }
