@@ -4,8 +4,10 @@ import dev.quorate.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -25,11 +27,8 @@ public final class Load implements AutoCloseable {
     /** So that a slow client, too, notices soon that it is stopped. */
     private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final Executor THREADS = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "load");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("load").daemon().factory());
 
     /** One client, which chooses its own requests. */
     public interface Client {
@@ -69,8 +68,8 @@ public final class Load implements AutoCloseable {
      * What happened between {@link #measure} and {@link #stop}.
      *
      * @param perSecond the number of requests per second that succeeded
-     * @param errors the number of requests that failed. In a closed loop, also those that were never answered
-     * @param latencies in microseconds
+     * @param errors the number of requests that failed, or were never answered
+     * @param latencies in microseconds, also of the requests that were still open at the end
      * @param failure the first error, also if it came before the measurement
      */
     public record Result(double perSecond, long errors, Histogram latencies, Optional<Throwable> failure) {}
@@ -78,6 +77,8 @@ public final class Load implements AutoCloseable {
     private enum Phase {
         WARM_UP,
         MEASURE,
+        /** The requests that were due before the end are still sent and timed. */
+        DRAIN,
         OVER
     }
 
@@ -87,9 +88,11 @@ public final class Load implements AutoCloseable {
     private final AtomicLong answers = new AtomicLong();
     private final AtomicLong errors = new AtomicLong();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger running;
     private volatile Phase phase = Phase.WARM_UP;
     private long measuredSince = System.nanoTime();
+    private long stoppedAt;
 
     private Load(int clients, Rate rate) {
         isSteady = rate.isSteady();
@@ -110,14 +113,19 @@ public final class Load implements AutoCloseable {
         phase = Phase.MEASURE;
     }
 
-    /** Sends no new requests, and waits for the clients. One that does not end in time counts as an error. */
+    /** Sends no new requests, and waits for the answers. One that does not come in time counts as an error. */
     public Result stop(Duration timeout) {
-        phase = Phase.OVER;
-        double seconds = (System.nanoTime() - measuredSince) / 1e9;
-        if (!Await.within(timeout, () -> running.get() == 0)) {
+        stoppedAt = System.nanoTime();
+        phase = Phase.DRAIN;
+        if (!Await.within(timeout, () -> running.get() == 0 && open.isEmpty())) {
+            TimeoutException late = new TimeoutException("no answer within " + timeout.toSeconds() + " s");
+            failure.compareAndSet(null, late);
+            open.forEach(answer -> answer.completeExceptionally(late));
+            // These clients block while they send.
             errors.addAndGet(running.get());
-            failure.compareAndSet(null, new TimeoutException("no answer within " + timeout.toSeconds() + " s"));
         }
+        phase = Phase.OVER;
+        double seconds = (stoppedAt - measuredSince) / 1e9;
         return new Result(answers.get() / seconds, errors.get(), latencies.copy(), Optional.ofNullable(failure.get()));
     }
 
@@ -142,7 +150,7 @@ public final class Load implements AutoCloseable {
         /** Sends requests until it has to wait. This is a loop and no recursion, because a server may answer at once. */
         @Override
         public void run() {
-            while (phase != Phase.OVER) {
+            while (hasMore()) {
                 long now = System.nanoTime();
                 if (due - now > 0) {
                     CompletableFuture.delayedExecutor(
@@ -152,13 +160,26 @@ public final class Load implements AutoCloseable {
                 }
                 long start = isSteady ? due : now;
                 due += periodNanos;
-                CompletableFuture<?> recorded = send().whenComplete((answer, error) -> record(start, error));
+                CompletableFuture<?> answer = send();
+                open.add(answer);
+                CompletableFuture<?> recorded = answer.whenComplete((_, error) -> {
+                    record(start, error);
+                    open.remove(answer);
+                });
                 if (!isSteady && !recorded.isDone()) {
-                    CompletableFuture<?> _ = recorded.whenComplete((answer, error) -> run());
+                    CompletableFuture<?> _ = recorded.whenComplete((_, _) -> run());
                     return;
                 }
             }
             running.decrementAndGet();
+        }
+
+        private boolean hasMore() {
+            return switch (phase) {
+                case WARM_UP, MEASURE -> true;
+                case DRAIN -> isSteady && due - stoppedAt < 0;
+                case OVER -> false;
+            };
         }
 
         private CompletableFuture<?> send() {
@@ -177,11 +198,16 @@ public final class Load implements AutoCloseable {
             if (!isSteady) {
                 due = Math.max(due, now + (error == null ? 0 : PAUSE_AFTER_ERROR_NANOS));
             }
-            if (phase == Phase.MEASURE) {
-                (error == null ? answers : errors).incrementAndGet();
-                if (error == null || isSteady) {
-                    latencies.recordValue(Math.min(MOST_MICROS, (now - start) / 1_000));
-                }
+            if (phase == Phase.WARM_UP) {
+                return;
+            }
+            if (error != null) {
+                errors.incrementAndGet();
+            } else if (phase == Phase.MEASURE) {
+                answers.incrementAndGet();
+            }
+            if (error == null || isSteady) {
+                latencies.recordValue(Math.min(MOST_MICROS, (now - start) / 1_000));
             }
         }
     }
