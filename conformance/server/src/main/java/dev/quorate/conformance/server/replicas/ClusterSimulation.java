@@ -92,6 +92,7 @@ public final class ClusterSimulation {
     private final ClientHistory history = new ClientHistory();
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final LockingClients lockers;
+    private final WatchingClients watchers;
     private final Faults faults;
     private final long end;
     private final List<Faults.Fault> planned;
@@ -109,6 +110,7 @@ public final class ClusterSimulation {
         end = isCalm && environment.settings.get(ServerSettings.SICK) > 0 ? length / 10 : length;
         cluster = new SimulatedCluster(options.protocol(), environment, random.split());
         lockers = new LockingClients(cluster);
+        watchers = new WatchingClients(cluster);
         faults = new Faults(cluster, clients);
     }
 
@@ -199,7 +201,6 @@ public final class ClusterSimulation {
         for (int i = 0; i < environment.profile().get(ServerSettings.LOCKERS) && !cluster.servesZooKeeper; i++) {
             lockers.add(random.split());
         }
-        WatchingClients watchers = new WatchingClients(cluster);
         for (int i = 0; i < environment.profile().get(ServerSettings.WATCHERS) && !cluster.servesZooKeeper; i++) {
             watchers.add(random.split());
         }
@@ -304,6 +305,7 @@ public final class ClusterSimulation {
             }
             environment.await(() -> false, SECOND / 10);
         }
+        watchers.awaitAllEvents();
     }
 
     private boolean isSettled() {

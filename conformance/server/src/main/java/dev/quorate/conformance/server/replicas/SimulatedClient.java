@@ -2,6 +2,7 @@ package dev.quorate.conformance.server.replicas;
 
 import static dev.quorate.harness.simulation.Environment.SECOND;
 
+import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Environment;
 import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.Violation;
@@ -252,12 +253,12 @@ final class SimulatedClient {
 
     /** The first rule fires at the cause of a stale read, even if no other leader has written anything. */
     private void checkRead(SimulatedServer server, long sent, long applied, long seen) {
-        int heard = cluster.network.heardSince(server.number, sent);
-        if (heard < cluster.smallestQuorum()) {
+        List<NodeId> heard = cluster.network.heardSince(server.number, sent);
+        if (!cluster.isQuorum(heard, sent)) {
             throw new Violation(
                     "ReadsAskAQuorum",
                     "a read is answered without a quorum",
-                    "since the read began, %s has heard from %d of the other servers".formatted(server.id, heard - 1));
+                    "since the read began, %s has heard only from %s".formatted(server.id, heard));
         } else if (seen < applied) {
             throw new Violation(
                     "ReadsLinearizable",

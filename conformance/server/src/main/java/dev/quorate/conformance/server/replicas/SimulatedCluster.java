@@ -7,6 +7,7 @@ import dev.quorate.harness.simulation.Environment;
 import dev.quorate.harness.simulation.Violation;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
+import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,12 +77,15 @@ final class SimulatedCluster {
         return servers.size() / 2 + 1;
     }
 
-    /** While Raft replaces a server, a majority of the others is enough. A cluster that grows may have one voter. */
-    int smallestQuorum() {
-        if (isResizing) {
-            return 1;
-        }
-        return servers.size() > 2 ? (servers.size() - 1) / 2 + 1 : majority();
+    /** Whether some servers are a majority of the voters that any leader has had since a time. */
+    boolean isQuorum(List<NodeId> some, long since) {
+        return servers.stream().flatMap(server -> server.votersSince(since)).anyMatch(voters -> {
+            long among = voters.stream()
+                    .map(NodeNames::server)
+                    .filter(some::contains)
+                    .count();
+            return 2 * among > voters.size();
+        });
     }
 
     /** A failure that shows the status of each server. */

@@ -253,10 +253,11 @@ final class SimulatedNetwork {
         links[other][one].close();
     }
 
-    /** How many servers a server has heard from, of what they have sent since a time. It counts itself. */
-    int heardSince(int node, long time) {
-        return (int) IntStream.range(0, nodes.size())
+    /** The servers that a server has heard from, of what they have sent since a time. It counts itself. */
+    List<NodeId> heardSince(int node, long time) {
+        return IntStream.range(0, nodes.size())
                 .filter(other -> other == node || heard[node][other] >= time)
-                .count();
+                .mapToObj(nodes::get)
+                .toList();
     }
 }

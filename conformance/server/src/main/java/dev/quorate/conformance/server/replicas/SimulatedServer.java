@@ -15,6 +15,7 @@ import dev.quorate.server.admin.Wire;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.protocols.SupportedProtocols;
+import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Envelope;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
@@ -29,12 +30,15 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * A machine in a {@link ClusterSimulation}. It has a disk, and runs the {@link ServerParts} of a real server. The process
@@ -64,6 +68,9 @@ final class SimulatedServer {
     private Optional<Unmounted> unmounted = Optional.empty();
 
     private record Unmounted(FaultyDisk disk, Durability durability) {}
+
+    /** For each set of voters, the last time at which this server has led with it. */
+    private final Map<Collection<NodeId>, Long> ledWith = new HashMap<>();
 
     /** Whether nobody may start it. */
     private boolean isOff;
@@ -192,10 +199,19 @@ final class SimulatedServer {
             }
         }
 
+        private void noteVoters() {
+            if (status().leads()) {
+                Optional<Collection<NodeId>> voters =
+                        parts.replica().configuration().map(Configuration::voters);
+                ledWith.put(voters.orElse(protocol.nodes()), environment.now());
+            }
+        }
+
         private void turn() {
             long now = process.now();
             long undone = durability.undone;
             long next;
+            noteVoters();
             parts.replica().mailbox().listen();
             try {
                 next = parts.replica().turn(now);
@@ -207,6 +223,7 @@ final class SimulatedServer {
             if (durability.undone > undone) {
                 staysOutUntil = now + ClusterSimulation.ELECTION_TIMEOUT;
             }
+            noteVoters();
             durability.shows(status());
             agreement.reached(id, parts.machine());
             hasBegun |= status().leader().isPresent();
@@ -293,6 +310,11 @@ final class SimulatedServer {
 
     boolean leads() {
         return life.filter(up -> up.status().leads()).isPresent();
+    }
+
+    /** The sets of voters with which this server has led since a time. */
+    Stream<Collection<NodeId>> votersSince(long time) {
+        return ledWith.keySet().stream().filter(voters -> ledWith.get(voters) >= time);
     }
 
     /** Starts the process, unless it runs or is switched off. */

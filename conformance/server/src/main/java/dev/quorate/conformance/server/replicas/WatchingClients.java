@@ -9,6 +9,7 @@ import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,17 @@ import java.util.SplittableRandom;
 
 /**
  * Clients of etcd that watch all keys, move from server to server, and compact the history. Each must see every revision once,
- * in order, and as the others do, unless it is told that the revision is compacted.
+ * in order, and as the others do, unless it is told that the revision is compacted. In the end, each stays at its server,
+ * and must reach the last revision there.
  */
 final class WatchingClients {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+    private static final long MAX_DELAY = 10 * Environment.SECOND;
 
     private final SimulatedCluster cluster;
     private final Environment environment;
     private final Map<Long, List<KeyValue>> changes = new HashMap<>();
+    private final List<Client> clients = new ArrayList<>();
     private boolean isStopped;
 
     WatchingClients(SimulatedCluster cluster) {
@@ -32,12 +36,21 @@ final class WatchingClients {
     }
 
     void add(SplittableRandom random) {
-        new Client(random).connect();
+        clients.add(new Client(random));
+        clients.getLast().connect();
     }
 
-    /** No client begins another watch or compaction. */
+    /** No client compacts any more, or leaves a watch that its server keeps open. A new watch would hide that it is stuck. */
     void stop() {
         isStopped = true;
+    }
+
+    /** Call this when all servers are healthy, and in the same state. */
+    void awaitAllEvents() {
+        long last = cluster.agreement.revision();
+        if (!environment.await(() -> clients.stream().allMatch(client -> client.next > last), MAX_DELAY)) {
+            throw cluster.stuck("WatchesCatchUp", "a watch stops delivering before revision " + last);
+        }
     }
 
     private final class Client {
@@ -52,9 +65,6 @@ final class WatchingClients {
 
         /** Stays at a server for 40 ms to 2.5 s, whatever happens there. */
         private void connect() {
-            if (isStopped) {
-                return;
-            }
             long stay = 40_000L << random.nextInt(7);
             SimulatedServer server = cluster.anyServer(random);
             if (server.life().isPresent()) {
@@ -69,9 +79,19 @@ final class WatchingClients {
                 call.begin(
                         "etcdserverpb.Watch/Watch",
                         WatchRequest.newBuilder().setCreateRequest(watch).build());
-                environment.agenda.in(stay, link::close);
+                environment.agenda.in(stay, () -> move(link, call));
+            } else {
+                environment.agenda.in(stay + 1, this::connect);
             }
-            environment.agenda.in(stay + 1, this::connect);
+        }
+
+        private void move(ClientLink link, EtcdCall call) {
+            if (isStopped && link.life.process.isAlive() && !call.hasEnded()) {
+                environment.agenda.in(Environment.SECOND, () -> move(link, call));
+            } else {
+                link.close();
+                environment.agenda.in(1, this::connect);
+            }
         }
 
         private void hear(WatchResponse response, ClientLink link) {
