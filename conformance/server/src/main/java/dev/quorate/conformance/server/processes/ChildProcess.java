@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A process that can be killed, suspended and started again, such as a server. It ends when this JVM does, unless this
@@ -50,6 +51,7 @@ public final class ChildProcess implements AutoCloseable {
 
     private boolean closed;
     private int exitStatus;
+    private long peakMemory;
     private Optional<String> failure = Optional.empty();
 
     /**
@@ -150,11 +152,27 @@ public final class ChildProcess implements AutoCloseable {
         return isRunning() ? process.map(Process::pid) : Optional.empty();
     }
 
+    /** The most memory, in bytes, that the process has used in any of its lives; 0 if the system does not tell. */
+    synchronized long peakMemory() {
+        return Math.max(peakMemory, pid().map(ChildProcess::peakMemory).orElse(0L));
+    }
+
+    private static long peakMemory(long pid) {
+        try (Stream<String> lines = Files.lines(Path.of("/proc", String.valueOf(pid), "status"))) {
+            return lines.filter(line -> line.startsWith("VmHWM:"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
+                    .sum();
+        } catch (IOException | UncheckedIOException e) {
+            return 0;
+        }
+    }
+
     /** Kills the process with SIGKILL and waits until it has ended. Returns false if it was not running. */
     public synchronized boolean kill() {
         if (!isRunning()) {
             return false;
         }
+        peakMemory = peakMemory();
         await(process.get().destroyForcibly());
         process = Optional.empty();
         resume();

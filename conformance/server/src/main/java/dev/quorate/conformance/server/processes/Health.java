@@ -2,15 +2,10 @@ package dev.quorate.conformance.server.processes;
 
 import dev.quorate.checker.model.Folders;
 import dev.quorate.server.storage.DiskFullException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Looks for servers that print errors, or use too much memory or disk. */
 final class Health {
@@ -36,7 +31,7 @@ final class Health {
         for (int i = 0; i < cluster.size(); i++) {
             String name = "server " + (i + 1);
             error(cluster.process(i).printed()).ifPresent(line -> problems.add(name + " printed an error: " + line));
-            long memory = cluster.process(i).pid().map(Health::peakMemory).orElse(0L);
+            long memory = cluster.process(i).peakMemory();
             if (memory > maxMemory) {
                 problems.add("%s used %,d MiB of memory; expected at most %,d"
                         .formatted(name, memory >> 20, maxMemory >> 20));
@@ -53,16 +48,5 @@ final class Health {
         return lines.stream()
                 .filter(line -> ERROR.matcher(line).find() && !line.contains(FULL_DISK))
                 .findFirst();
-    }
-
-    /** The most memory that a process has used since its last start, in bytes; 0 if the system does not tell. */
-    private static long peakMemory(long pid) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc", String.valueOf(pid), "status"))) {
-            return lines.filter(line -> line.startsWith("VmHWM:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
-                    .sum();
-        } catch (IOException | UncheckedIOException e) {
-            return 0;
-        }
     }
 }
