@@ -112,14 +112,12 @@ public final class Segment implements Closeable {
     /**
      * Repeats a cut, if the file ends with its last record. Suppose that the fsync after the cut has failed. The file looks
      * short, but the records that were cut off could return after a power failure. A file must grow before it can be cut.
+     *
+     * @throws NoSpaceException if the disk has no room for one more byte in this file
      */
     void cutAgain() throws IOException {
         if (filled == end) {
-            try {
-                file.write(ZEROS.duplicate().limit(1), end);
-            } catch (NoSpaceException full) {
-                // A server must be able to start on a full disk.
-            }
+            file.write(ZEROS.duplicate().limit(1), end);
             cut();
         }
     }
