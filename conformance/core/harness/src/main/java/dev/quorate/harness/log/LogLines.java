@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  *
  * <p>A line contains only the fields that have changed since the node's previous line. If only the end of a sequence
  * has changed, it contains only that end. So lines stay short, however large the state is. Equal runs give equal lines.
- * Each method returns one line, including the newline character; the text is valid until the next call.
+ * A state must not change after it was passed. Each method returns one line, including the newline character; the text is valid until the next call.
  *
  * @param <S> the state of one node
  * @param <E> the events at a node
@@ -138,39 +138,37 @@ public final class LogLines<S, E, M> {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality")
     private void appendComponents(List<Codec.Component> parts, Object before, Object after) {
         line.append('{');
         int start = line.length();
         for (Codec.Component component : parts) {
             Object was = component.of(before);
             Object is = component.of(after);
-            if (was != is) {
+            if (!isSame(component.codec(), was, is)) {
                 appendComponent(component, was, is, start);
             }
         }
         line.append('}');
     }
 
+    /** Only the values decide, because a record's own {@code equals} may ignore a field. The other tests save time. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean isSame(Codec<Object> codec, Object one, Object other) {
+        return one == other || (one.equals(other) && codec.encode(one).equals(codec.encode(other)));
+    }
+
     private void appendComponent(Codec.Component component, Object was, Object is, int start) {
-        int keep = 0;
-        if (was instanceof List<?> old && is instanceof List<?> now) {
-            keep = commonPrefix(old, now);
-            if (keep == old.size() && keep == now.size()) {
-                return;
-            }
-        } else if (is.equals(was)) {
-            return;
-        }
+        Optional<Codec<Object>> elements = component.codec().elements();
+        int keep = elements.map(codec -> commonPrefix(codec, (List<?>) was, (List<?>) is))
+                .orElse(0);
         line.append(line.length() == start ? "" : ",");
         values.appendName(line, component.name());
-        Optional<Codec<Object>> elements = component.codec().elements();
-        if (keep > 0 && elements.isPresent()) {
+        if (keep > 0) {
             List<?> now = (List<?>) is;
             line.append("{\"#keep\":").append(keep).append(",\"#append\":[");
             join(
                     Sequences.subSeq(now, keep + 1, now.size()),
-                    added -> values.append(line, elements.get().encode(added)));
+                    added -> values.append(line, elements.orElseThrow().encode(added)));
             line.append("]}");
         } else if (holdsSequence(component.codec())) {
             line.append("{\"#changes\":");
@@ -190,17 +188,11 @@ public final class LogLines<S, E, M> {
                 .anyMatch(part -> part.codec().elements().isPresent());
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    private static int commonPrefix(List<?> one, List<?> other) {
+    private static int commonPrefix(Codec<Object> codec, List<?> one, List<?> other) {
         Iterator<?> ones = one.iterator();
         Iterator<?> others = other.iterator();
         int length = 0;
-        while (ones.hasNext() && others.hasNext()) {
-            Object a = ones.next();
-            Object b = others.next();
-            if (a != b && !a.equals(b)) {
-                break;
-            }
+        while (ones.hasNext() && others.hasNext() && isSame(codec, ones.next(), others.next())) {
             length++;
         }
         return length;

@@ -2,6 +2,7 @@ package dev.quorate.harness.log;
 
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.value.Codec;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.Binding;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Writes a log file. Until the writer is closed, the log is in {@code FILE.partial}.
@@ -25,12 +27,14 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
     private final Path file;
     private final Writer out;
     private final LogLines<S, E, M> lines;
+    private final Codec<S> states;
     private final Set<NodeId> started = new HashSet<>();
 
     private LogWriter(Binding<S, E, M> binding, Path file, Writer out) {
         this.file = file;
         this.out = out;
         lines = new LogLines<>(binding, 0);
+        states = Codec.ofText(binding.stateType());
     }
 
     /**
@@ -53,7 +57,8 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
     public void init(Map<NodeId, S> initial) {
         started.clear();
         started.addAll(initial.keySet());
-        write(lines.init(initial));
+        write(lines.init(initial.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, node -> copy(node.getValue())))));
     }
 
     /**
@@ -67,7 +72,12 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
         if (!started.contains(node)) {
             throw new IllegalStateException(node + " has an event before its initial state");
         }
-        write(lines.event(node, event, after, sent, clock, Map.of()));
+        write(lines.event(node, event, copy(after), sent, clock, Map.of()));
+    }
+
+    /** The next state is compared with this one, and the program may change its collections meanwhile. */
+    private S copy(S state) {
+        return states.decode(states.encode(state));
     }
 
     @Override
