@@ -265,7 +265,7 @@ final class Implementation {
     private boolean takesChoices(Action action) {
         return takesChoices.computeIfAbsent(action, unknown -> {
             int count = action.parameters().size();
-            // Another overload may hide one of these. The report must then say that it was never called.
+            // If no call fits one of these, the report must say that it was never called.
             overloads(action).stream()
                     // A subclass overrides these with other types.
                     .filter(method ->
@@ -294,19 +294,38 @@ final class Implementation {
     /** The event for a call, or why its methods do not fit. Both are null if it has no method. */
     private record Lookup(Event event, BadInputException mismatch) {}
 
-    /** Finds the method whose types fit. Two disjuncts of an action may choose values of different types. */
+    /**
+     * Finds the method whose types fit. Two disjuncts of an action may choose values of different types.
+     *
+     * @throws BadInputException if two methods of one name fit, because only one would be tested
+     */
     private Lookup lookUp(Call call) {
+        List<Event> fitting = new ArrayList<>();
         BadInputException mismatch = null;
         for (Method method : overloads(call.action())) {
             try {
-                Event event = bind(call, method);
-                actions.putIfAbsent(method, call.action());
-                return new Lookup(event, null);
+                fitting.add(bind(call, method));
             } catch (BadInputException e) {
                 mismatch = mismatch == null ? e : mismatch;
             }
         }
-        return new Lookup(null, mismatch);
+        if (fitting.isEmpty()) {
+            return new Lookup(null, mismatch);
+        }
+        Method method = fitting.getFirst().method();
+        if (fitting.size() > 1 && fitting.get(1).method().getName().equals(method.getName())) {
+            throw new BadInputException(
+                    ("%s has two methods %s that fit %s, with the parameters %s and %s, and the test"
+                                    + " can call only one. Make the one private that it should not call")
+                            .formatted(
+                                    name(),
+                                    method.getName(),
+                                    call,
+                                    parameters(method),
+                                    parameters(fitting.get(1).method())));
+        }
+        actions.putIfAbsent(method, call.action());
+        return new Lookup(fitting.getFirst(), null);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.toolkit.driver.Coverage.Doubt;
 import dev.quorate.toolkit.driver.Run.Refusal;
 import java.util.ArrayList;
@@ -25,10 +26,6 @@ final class Refusals {
     private final Run.Setting setting;
     private final Shrinker replay;
 
-    Refusals(Run.Setting setting) {
-        this(setting, new Shrinker(setting));
-    }
-
     Refusals(Run.Setting setting, Shrinker replay) {
         this.setting = setting;
         this.replay = replay;
@@ -38,6 +35,7 @@ final class Refusals {
      * Looks at the runs of a refinement that only an unseen refusal explains.
      *
      * @throws Divergence if there was no such refusal
+     * @throws BadInputException if the time does not suffice, so that a refusal may still excuse a mistake
      */
     void audit(Coverage coverage) {
         for (Doubt doubt : coverage.doubts()) {
@@ -49,7 +47,8 @@ final class Refusals {
             }
         }
         if (replay.isOverTime()) {
-            coverage.ranOutOfTime("ruling out refusals that state() does not show");
+            throw new BadInputException("cannot tell whether the code refines the spec: it takes too long to rule out"
+                    + " the refusals that state() does not show. Let the methods that may refuse return a boolean");
         }
     }
 

@@ -101,6 +101,8 @@ public final class Spec {
     /** How much of the model is looked at before random steps begin. It shows which actions need a method. */
     private static final int FIRST_STATES = 1_000;
 
+    private static final Duration AUDIT_TIME = Duration.ofMinutes(2);
+
     private final Path file;
     private Optional<String> model = Optional.empty();
     private List<Path> library = List.of();
@@ -219,7 +221,8 @@ public final class Spec {
      * method may only refuse because of the other thread if it says so, and not with a result that means success.
      *
      * <p>If {@code state()} does not show the effect of a void method, a refusal may excuse a later mistake. The check
-     * tries to rule that out with further calls, but a method that returns a {@code boolean} leaves no doubt.
+     * tries to rule that out with further calls, and ends undecided if these take more than two minutes. A method that
+     * returns a {@code boolean} leaves no doubt.
      *
      * <p>The report counts the refusals. The check fails if the code is never seen to carry out an action that the
      * model enables.
@@ -412,8 +415,9 @@ public final class Spec {
     }
 
     private void audit(Run.Setting setting, Coverage coverage) {
+        Refusals refusals = new Refusals(setting, new Shrinker(setting, AUDIT_TIME));
         try {
-            setting.watch().over(() -> new Refusals(setting).audit(coverage), Divergence::hanging);
+            setting.watch().over(() -> refusals.audit(coverage), Divergence::hanging);
         } catch (Divergence e) {
             throw error(setting, e, List.of(), "");
         }
@@ -478,7 +482,11 @@ public final class Spec {
                     .over(
                             () -> {
                                 Divergence shortest = shorten.apply(found, new Shrinker(setting));
-                                error.set(error(setting, shortest, new Refusals(setting).behind(shortest), repeat));
+                                error.set(error(
+                                        setting,
+                                        shortest,
+                                        new Refusals(setting, new Shrinker(setting)).behind(shortest),
+                                        repeat));
                             },
                             Divergence::hanging);
         } catch (Divergence hanging) {
