@@ -8,7 +8,7 @@ import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeResponse;
 import java.util.List;
 
-/** Prints answers as etcdctl does. Keys and values may have any bytes, and are printed as they are. */
+/** Prints answers as etcdctl does. Keys and values may have any bytes, and are printed as they are, except to a terminal. */
 final class ClientOutput {
     private ClientOutput() {}
 
@@ -48,7 +48,11 @@ final class ClientOutput {
     }
 
     private static void line(ByteString bytes) {
-        System.out.writeBytes(bytes.toByteArray());
+        if (Boolean.getBoolean("quorate.terminal")) {
+            System.out.print(bytes.toStringUtf8().replaceAll("[\\p{Cc}&&[^\\n\\t]]", "?"));
+        } else {
+            System.out.writeBytes(bytes.toByteArray());
+        }
         System.out.write('\n');
     }
 }

@@ -215,6 +215,10 @@ final class ServeCommand implements Callable<Integer> {
         if (compactEvery != null) {
             UsageException.checkRange("--compact-every", compactEvery, 10, Integer.MAX_VALUE);
         }
+        List<String> typed = command.commandLine().getParseResult().originalArgs();
+        if (memory != null && local == null && typed.stream().noneMatch(word -> word.startsWith("--memory"))) {
+            throw new UsageException("--memory has no effect in an @file; move it to the command line");
+        }
         long heap = memory == null ? 0 : ByteSize.parse("--memory", memory);
         long bytes = quota == null ? defaultQuota() : ByteSize.parse("--quota", quota);
         ClusterInputs.checkProtocol(protocol);
@@ -319,9 +323,7 @@ final class ServeCommand implements Callable<Integer> {
         greet(config, server);
         tellSystemd();
         if (untilInputEnds) {
-            Thread input = new Thread(ServeCommand::stopWhenInputEnds, "input");
-            input.setDaemon(true);
-            input.start();
+            Thread.ofPlatform().name("input").daemon().start(ServeCommand::stopWhenInputEnds);
         }
         Throwable failure = server.failure().join();
         System.err.println("quorate: server " + id + " stopped: " + failure.getMessage());

@@ -6,8 +6,12 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Stack;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The commands that run, use and manage a cluster. They need neither specs nor TLC. */
 public final class ServerCommands {
@@ -52,11 +56,21 @@ public final class ServerCommands {
             case "admin" -> new AdminCommand();
             default -> throw new IllegalArgumentException("unknown command: " + name);
         };
-        return new CommandLine(command)
+        CommandSpec spec = CommandSpec.forAnnotatedObject(command);
+        return new CommandLine(name.equals("client") ? spec : spec.preprocessor(ServerCommands::dropByteOrderMark))
                 .setExpandAtFiles(!name.equals("client"))
                 .registerConverter(String.class, ServerCommands::decoded)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(ServerCommands::explain);
+    }
+
+    /** Some editors begin an {@code @file} with this mark. Returns false, so that the arguments are parsed as usual. */
+    @SuppressWarnings("JdkObsolete") // The type is picocli's.
+    private static boolean dropByteOrderMark(
+            Stack<String> arguments, CommandSpec command, ArgSpec none, Map<String, Object> info) {
+        arguments.remove("\uFEFF");
+        arguments.replaceAll(argument -> argument.replaceFirst("^\uFEFF", ""));
+        return false;
     }
 
     /** The JVM turns all bytes that its locale does not know into one character. Different keys would be the same. */

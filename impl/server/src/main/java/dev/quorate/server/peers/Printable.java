@@ -7,15 +7,9 @@ import java.net.SocketAddress;
 public final class Printable {
     private Printable() {}
 
-    static String of(String text, int characters) {
-        int end = Math.min(text.length(), characters);
-        StringBuilder printable = new StringBuilder(end);
-        for (int i = 0; i < end; i++) {
-            char c = text.charAt(i);
-            boolean fit = !Character.isISOControl(c) && !Character.isSurrogate(c) && Character.isDefined(c);
-            printable.append(fit ? c : '?');
-        }
-        return end < text.length() ? printable + "..." : printable.toString();
+    public static String of(String text, int characters) {
+        String shortened = text.length() > characters ? text.substring(0, characters) + "..." : text;
+        return shortened.replaceAll("[\\p{Cc}\\p{Cs}\\p{Cn}]", "?");
     }
 
     /** Host and port, without a DNS lookup. */

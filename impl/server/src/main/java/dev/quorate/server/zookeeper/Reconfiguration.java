@@ -3,6 +3,7 @@ package dev.quorate.server.zookeeper;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
+import dev.quorate.server.peers.Printable;
 import dev.quorate.server.service.ServerView;
 import dev.quorate.server.service.ServerView.Member;
 import dev.quorate.zookeeper.Acl;
@@ -247,7 +248,7 @@ final class Reconfiguration {
 
     private static ReplyBody failed(Throwable failure) {
         Throwable why = failure instanceof CompletionException ? requireNonNull(failure.getCause()) : failure;
-        LOG.warn("a client's reconfig has failed: {}", why.getMessage());
+        LOG.warn("a client's reconfig has failed: {}", Printable.of(String.valueOf(why.getMessage()), 500));
         return ReplyBody.failed(
                 why instanceof UnsupportedOperationException
                         ? ErrorCode.UNIMPLEMENTED
