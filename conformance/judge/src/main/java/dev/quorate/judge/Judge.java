@@ -8,6 +8,7 @@ import dev.quorate.judge.adapter.Adapter;
 import dev.quorate.judge.adapter.Traits;
 import dev.quorate.judge.adapter.Traits.Feature;
 import dev.quorate.judge.rules.Rule;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,6 +119,15 @@ public final class Judge {
 
     /** The folder for the scenarios and pages of failures. Default: {@code target/judge}. */
     public Judge savingIn(Path where) {
+        // The folder is made only when a search has failed. An error at that time would lose the report.
+        Path existing = where.toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+            throw new BadInputException(
+                    "cannot save in %s: %s is not a folder that can be written".formatted(where, existing));
+        }
         folder = where;
         return this;
     }

@@ -14,7 +14,6 @@ import dev.quorate.suite.cli.JsonReport;
 import dev.quorate.suite.cli.SimulateCommand;
 import dev.quorate.suite.cli.TlcInputs;
 import dev.quorate.suite.cli.UnusedOptions;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -129,7 +128,6 @@ final class JudgeCommand implements Callable<Integer> {
             throw new BadInputException(
                     "name one program, as in `quorate judge -- python3 my_raft.py`, or a --class, or a --core");
         }
-        checkOut();
         if (adapter != null) {
             return run(new Judge(AdapterClass.load(adapter, Optional.ofNullable(classPath))))
                     .exitStatus();
@@ -144,17 +142,6 @@ final class JudgeCommand implements Callable<Integer> {
         }
         try (Program nodes = new Program(program, scenario != null)) {
             return run(new Judge(nodes)).exitStatus();
-        }
-    }
-
-    /** The folder is made only when a search has failed. An error at that time would lose the report. */
-    private void checkOut() {
-        Path existing = folder.toAbsolutePath();
-        while (!Files.exists(existing) && existing.getParent() != null) {
-            existing = existing.getParent();
-        }
-        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            throw new BadInputException("--out %s: %s is not a folder that can be written".formatted(folder, existing));
         }
     }
 
