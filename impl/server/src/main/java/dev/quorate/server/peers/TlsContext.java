@@ -215,7 +215,7 @@ public final class TlsContext {
 
     private static List<X509Certificate> certificates(Path file) throws IOException {
         try {
-            InputStream in = new ByteArrayInputStream(read(file).getBytes(StandardCharsets.ISO_8859_1));
+            InputStream in = new ByteArrayInputStream(read(file));
             Collection<? extends Certificate> found =
                     CertificateFactory.getInstance("X.509").generateCertificates(in);
             if (found.isEmpty()) {
@@ -227,17 +227,16 @@ public final class TlsContext {
         }
     }
 
-    /** One character for each byte, because a certificate may be binary. UTF-8's byte order mark is left out. */
-    private static String read(Path file) throws IOException {
+    private static byte[] read(Path file) throws IOException {
         try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1).replace("\u00EF\u00BB\u00BF-----", "-----");
+            return Files.readAllBytes(file);
         } catch (IOException e) {
             throw new IOException(file + ": cannot be read: " + e.getClass().getSimpleName(), e);
         }
     }
 
     private static PrivateKey key(Path file) throws IOException {
-        Matcher block = PRIVATE_KEY.matcher(read(file));
+        Matcher block = PRIVATE_KEY.matcher(new String(read(file), StandardCharsets.US_ASCII));
         String encoded = block.find() ? block.group(1) : "";
         for (String algorithm : SIGNATURES.keySet()) {
             try {
