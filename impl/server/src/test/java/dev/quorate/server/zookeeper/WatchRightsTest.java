@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.server.service.OneServer;
 import dev.quorate.testing.Await;
-import dev.quorate.zookeeper.Change;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class WatchRightsTest {
     private static final List<ACL> OWN = List.of(new ACL(31, new Id("auth", "")));
     private static final List<String> SECRET = List.of("/secret");
+    private static final List<String> KINDS = List.of("CREATED", "DELETED", "DATA_CHANGED", "CHILDREN_CHANGED");
     private static final List<String> NONE = List.of();
     private static final AuthPacket PASSWORD = new AuthPacket(0, "digest", "app:pw".getBytes(UTF_8));
 
@@ -116,7 +116,7 @@ class WatchRightsTest {
         List<String> events = new ArrayList<>();
         while (other.header().getXid() == -1) {
             WatcherEvent event = other.read(new WatcherEvent());
-            events.add(Change.Kind.values()[event.getType() - 1] + " " + event.getPath());
+            events.add(KINDS.get(event.getType() - 1) + " " + event.getPath());
         }
         return events;
     }

@@ -3,8 +3,8 @@ package dev.quorate.conformance.server.processes;
 import dev.quorate.testing.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -88,7 +88,7 @@ public final class Load implements AutoCloseable {
     private final AtomicLong answers = new AtomicLong();
     private final AtomicLong errors = new AtomicLong();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
-    private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+    private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
     private final AtomicInteger running;
     private volatile Phase phase = Phase.WARM_UP;
     private long measuredSince = System.nanoTime();
@@ -120,7 +120,7 @@ public final class Load implements AutoCloseable {
         if (!Await.within(timeout, () -> running.get() == 0 && open.isEmpty())) {
             TimeoutException late = new TimeoutException("no answer within " + timeout.toSeconds() + " s");
             failure.compareAndSet(null, late);
-            open.forEach(answer -> answer.completeExceptionally(late));
+            open.values().forEach(answer -> answer.completeExceptionally(late));
             // These clients block while they send.
             errors.addAndGet(running.get());
         }
@@ -161,10 +161,11 @@ public final class Load implements AutoCloseable {
                 long start = isSteady ? due : now;
                 due += periodNanos;
                 CompletableFuture<?> answer = send();
-                open.add(answer);
+                Object request = new Object();
+                open.put(request, answer);
                 CompletableFuture<?> recorded = answer.whenComplete((_, error) -> {
                     record(start, error);
-                    open.remove(answer);
+                    open.remove(request);
                 });
                 if (!isSteady && !recorded.isDone()) {
                     CompletableFuture<?> _ = recorded.whenComplete((_, _) -> run());

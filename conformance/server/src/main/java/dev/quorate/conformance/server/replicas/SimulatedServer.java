@@ -30,11 +30,11 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -70,7 +70,7 @@ final class SimulatedServer {
     private record Unmounted(FaultyDisk disk, Durability durability) {}
 
     /** For each set of voters, the last time at which this server has led with it. */
-    private final Map<Collection<NodeId>, Long> ledWith = new HashMap<>();
+    private final Map<Set<NodeId>, Long> ledWith = new HashMap<>();
 
     /** Whether nobody may start it. */
     private boolean isOff;
@@ -201,9 +201,8 @@ final class SimulatedServer {
 
         private void noteVoters() {
             if (status().leads()) {
-                Optional<Collection<NodeId>> voters =
-                        parts.replica().configuration().map(Configuration::voters);
-                ledWith.put(voters.orElse(protocol.nodes()), environment.now());
+                Optional<Set<NodeId>> voters = parts.replica().configuration().map(Configuration::voters);
+                ledWith.put(voters.orElseGet(() -> Set.copyOf(protocol.nodes())), environment.now());
             }
         }
 
@@ -313,7 +312,7 @@ final class SimulatedServer {
     }
 
     /** The sets of voters with which this server has led since a time. */
-    Stream<Collection<NodeId>> votersSince(long time) {
+    Stream<Set<NodeId>> votersSince(long time) {
         return ledWith.keySet().stream().filter(voters -> ledWith.get(voters) >= time);
     }
 

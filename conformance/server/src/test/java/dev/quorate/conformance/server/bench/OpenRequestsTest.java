@@ -24,7 +24,7 @@ class OpenRequestsTest {
         };
         Load load = Load.start(List.of(client), Load.Rate.steady(1000));
         load.measure();
-        Await.until("some requests are open", () -> sent.get() >= 5);
+        Await.until("some requests are open", () -> sent.get() > 5);
         return load;
     }
 
