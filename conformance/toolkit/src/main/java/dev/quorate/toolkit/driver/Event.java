@@ -2,7 +2,6 @@ package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.engine.SpecGraph.Call;
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -36,12 +35,7 @@ final class Event {
 
     /** New objects for each call. Otherwise, code that compares them with {@code ==} would pass. */
     Object[] arguments() {
-        Object[] created = new Object[arguments.size()];
-        Arrays.setAll(created, i -> {
-            Object argument = arguments.get(i).get();
-            return argument instanceof String text ? new String(text) : argument;
-        });
-        return created;
+        return arguments.stream().map(Supplier::get).toArray();
     }
 
     @Override

@@ -116,11 +116,9 @@ class MethodsTest {
     @Test
     void theReportNamesAnOverloadThatWasNotCalled() {
         class Twice extends Account {
-            void deposit(long n) {
-                deposit((int) n);
-            }
+            void deposit(String n) {}
         }
-        assertHas("never carried out: Deposit(int)", spec(folder, ACCOUNT).isFollowedBy(Twice::new));
+        assertHas("never carried out: Deposit(String)", spec(folder, ACCOUNT).isFollowedBy(Twice::new));
     }
 
     @Test

@@ -184,7 +184,8 @@ final class Shapes {
         @Override
         public Object decode(Value value, Place path) {
             if (value instanceof Value.Str string) {
-                return string.value();
+                // A copy, so that code which compares strings with == fails its check.
+                return new String(string.value());
             }
             throw new MismatchException(path.toString(), "a string", value);
         }
@@ -249,7 +250,7 @@ final class Shapes {
         public Object decode(Value value, Place path) {
             String name = null;
             if (text && value instanceof Value.Str string) {
-                name = string.value();
+                name = new String(string.value());
             } else if (!text && value instanceof Value.ModelValue model) {
                 name = model.name();
             }

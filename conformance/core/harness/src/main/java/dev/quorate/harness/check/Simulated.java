@@ -76,9 +76,7 @@ public record Simulated(
         record.ifPresent(file -> HistoryWriter.write(clients.history(), file));
         progress.accept("checking the clients' history");
         Optional<Consistency> consistency = asked.or(() -> promised(world, options.reads()));
-        // A gross bug shows before the first request of a client.
-        boolean hasHistory =
-                result.violation().isEmpty() || !clients.history().operations().isEmpty();
+        boolean hasHistory = !clients.history().operations().isEmpty();
         Optional<HistoryReport> report =
                 consistency.filter(kind -> hasHistory).map(kind -> check(clients.history(), world, kind));
         List<String> problems = new ArrayList<>();
@@ -108,15 +106,13 @@ public record Simulated(
                     .toString());
         });
         Status status = result.violation().isPresent() ? Status.FAILED : Status.OK;
-        return new Simulated(
-                options,
-                result,
-                clients.history(),
-                consistency,
-                report,
-                problems,
-                report.map(found -> status.and(HistoryVerdicts.status(found.verdict())))
-                        .orElse(status));
+        if (status == Status.OK && consistency.isPresent() && !hasHistory) {
+            problems.add("no client has made a request, so there is no history to check; simulate more steps");
+            status = Status.UNDECIDED;
+        }
+        Status ofHistory =
+                report.map(found -> HistoryVerdicts.status(found.verdict())).orElse(Status.OK);
+        return new Simulated(options, result, clients.history(), consistency, report, problems, status.and(ofHistory));
     }
 
     /**

@@ -64,7 +64,7 @@ class LoadTest {
         try (FakeTarget target = new FakeTarget(Duration.ofDays(1), 0);
                 Load load = new Workload(0, 1, 100).start(target, 100, 10)) {
             Await.until("requests overlap", () -> target.overlaps.get() > 3);
-            assertEquals(Optional.empty(), load.stop(TIMEOUT).failure());
+            assertTrue(load.stop(Duration.ZERO).errors() > 3);
         }
     }
 

@@ -42,7 +42,6 @@ class StorageFaultsTest {
 
     @Test
     void whatIsLeftOfATornBatchDoesNotComeBackThoughTheDiskNeverCutItOff() {
-        int cameBack = 0;
         for (int way = 0; way < WAYS; way++) {
             FaultyDisk disk = torn(way);
             // The folder is forced, the file cut off, its last batch written again, the file forced.
@@ -51,17 +50,17 @@ class StorageFaultsTest {
             disk.boot();
             // Without any room, the cut cannot be repeated.
             disk.limitTo(disk.usedBytes());
-            Storage storage = open(disk);
+            assertThrows(DiskFullException.class, () -> open(disk));
             disk.limitTo(Long.MAX_VALUE);
+            Storage storage = open(disk);
             assertEquals(0, storage.recovered().tornBytes(), "it is seen as cut off");
             sync(storage, "5");
             disk.crash(DiskFault.POWER_LOSS);
             disk.boot();
             Storage again = open(disk);
             assertEquals(List.of("1", "5"), found(again));
-            cameBack += again.recovered().tornBytes() > 0 ? 1 : 0;
+            assertEquals(0, again.recovered().tornBytes());
         }
-        assertTrue(cameBack > 0, "in no case was anything left: this test tests nothing");
     }
 
     @Test
