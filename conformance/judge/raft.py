@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A small Raft that speaks the judge's line protocol. See PROTOCOL.md.
+"""A small Raft that speaks the judge's line protocol. See docs/judge-protocol.md.
 
     ./quorate judge -- python3 conformance/judge/raft.py
 

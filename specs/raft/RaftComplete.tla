@@ -84,7 +84,7 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-\* Types. They are LOCAL, because more names would weaken the symmetry of the models (../README.md).
+\* Types. They are LOCAL, because more names would weaken the symmetry of the models (docs/models.md).
 
 LOCAL Term == Nat
 LOCAL Index == Nat

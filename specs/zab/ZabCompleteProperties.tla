@@ -217,7 +217,7 @@ ReadsLinearizable ==
 \* Refinement.  The abstract log has the delivered transactions.  A server's snapshot and log say how much it
 \* has applied.
 
-\* LOCAL, because state counts under symmetry depend on the number of definitions (specs/README.md).
+\* LOCAL, because state counts under symmetry depend on the number of definitions (docs/models.md).
 LOCAL ReplicatedLog == INSTANCE ReplicatedLog WITH
     Replica <- Node,
     log     <- Commands(committed),

@@ -48,7 +48,7 @@ Begins == Elects(A, B, 1) \o Requests(A, a) \o Chooses(A, B, 1, 1)
 Leads(n, ballot) == nodes[n].role = "Leader" /\ nodes[n].ballot = ballot
 
 -----------------------------------------------------------------------------
-\* The scripts. ../README.md says what happens in each.
+\* The scripts. docs/models.md explains their use.
 
 Script(name) ==
     CASE name = "reads, snapshots" ->

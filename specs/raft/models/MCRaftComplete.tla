@@ -20,7 +20,7 @@ mcVars == <<nodes, network, committed, reading, event>>
 View == <<nodes, network, committed, reading>>
 
 \* One more definition here, or one that is not LOCAL in an extended module, changes TLC's order of
-\* the variables, and nearly doubles the state counts. See specs/README.md.
+\* the variables, and nearly doubles the state counts. See docs/models.md.
 Symmetry == Permutations(InitialVoters)
 
 RECURSIVE Entries(_)

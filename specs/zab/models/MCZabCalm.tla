@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Zab in clusters that would be too large if servers could stop.          *)
 (* It is not part of MCZab because state counts under symmetry depend      *)
-(* on the number of definitions (specs/README.md).                         *)
+(* on the number of definitions (docs/models.md).                          *)
 (***************************************************************************)
 EXTENDS MCZab
 

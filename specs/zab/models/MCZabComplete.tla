@@ -8,7 +8,7 @@
 (* orders them by the place of their names in a hash table, and its size   *)
 (* depends on the number of definitions.  The count is lowest if `event`   *)
 (* comes after `primaries`, `nodes`, `network` and `reads`                 *)
-(* (specs/README.md).  A few more definitions would change this.           *)
+(* (docs/models.md).   A few more definitions would change this.           *)
 (***************************************************************************)
 EXTENDS ZabCompleteProperties, TLC
 

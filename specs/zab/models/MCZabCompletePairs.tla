@@ -37,7 +37,7 @@ Begins == Elects(A, A) \o Joins(B, A) \o Writes(A, B)
 Leads(n, epoch) == nodes[n].leader = n /\ nodes[n].phase = "Broadcast" /\ nodes[n].newEpoch = epoch
 
 -----------------------------------------------------------------------------
-\* The scripts.  ../README.md says what happens in each.
+\* The scripts.  docs/models.md explains their use.
 
 Script(name) == Begins \o
     CASE name = "reads, snapshots" ->

@@ -1,4 +1,4 @@
-# Models that must violate a property, each as its difference from a verified one. See specs/README.md.
+# Models that must violate a property, each as its difference from a verified one. See docs/models.md.
 
 fast-leader-election/all-lead:
   about: >-

@@ -1,4 +1,4 @@
-// Command etcd hosts nodes of etcd's Raft for the judge. See README.md and ../../PROTOCOL.md.
+// Command etcd hosts nodes of etcd's Raft for the judge. See README.md and docs/judge-protocol.md.
 package main
 
 import (

@@ -1,7 +1,7 @@
 ------------------------------ MODULE Mailbox -------------------------------
 (***************************************************************************)
 (* Letters wait in a mailbox, and are read in any order. The reader keeps  *)
-(* the highest number that it has seen. The toolkit's README shows this.   *)
+(* the highest number that it has seen. docs/test-your-code.md shows this. *)
 (***************************************************************************)
 EXTENDS Naturals
 

@@ -11,20 +11,21 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The examples in the README are tests, which run where the real clients are. */
+/** The example in the manual is a test, which runs where the real clients are. */
 class PageTest {
+    private static final Path PAGE = Path.of("../../docs/cluster-in-junit.md");
     private static final Pattern EXAMPLE =
             Pattern.compile("```java\n(.*?)```.*?\\]\\((\\S+\\.java)\\)", Pattern.DOTALL);
 
     @Test
     void eachExampleIsInTheFileThatThePageLinksTo() throws IOException {
-        List<MatchResult> examples = EXAMPLE.matcher(Files.readString(Path.of("README.md")))
+        List<MatchResult> examples = EXAMPLE.matcher(Files.readString(PAGE))
                 .results()
                 .toList();
-        assertEquals(2, examples.size());
+        assertEquals(1, examples.size());
         for (MatchResult example : examples) {
             assertTrue(
-                    Files.readString(Path.of(example.group(2))).endsWith(example.group(1)),
+                    Files.readString(PAGE.resolveSibling(example.group(2))).endsWith(example.group(1)),
                     example.group(2) + " differs from the page");
         }
     }

@@ -51,6 +51,7 @@ public final class Repository {
                         ".mvn",
                         "README.md",
                         "conformance",
+                        "docs",
                         "impl",
                         "pom.xml",
                         "quorate",

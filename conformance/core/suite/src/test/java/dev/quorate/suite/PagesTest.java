@@ -27,6 +27,30 @@ class PagesTest {
                 .toList();
     }
 
+    @Test
+    void theReadmeHasAtMost500Words() throws IOException {
+        int words = words(Repository.ROOT.resolve("README.md"));
+        assertTrue(words <= 500, words + " words");
+    }
+
+    @Test
+    void allPagesOutsideTheCourseHaveAtMost25000Words() throws IOException {
+        List<Path> pages = pages().stream()
+                .filter(page -> !page.startsWith(Repository.ROOT.resolve("conformance/course/chapters")))
+                .toList();
+        assertTrue(pages.contains(Repository.ROOT.resolve("docs/limits.md")), pages::toString);
+        int words = 0;
+        for (Path page : pages) {
+            words += words(page);
+        }
+        assertTrue(words <= 25_000, words + " words");
+    }
+
+    /** Counts as {@code wc -w} does, with code and tables. */
+    private static int words(Path page) throws IOException {
+        return Files.readString(page).strip().split("\\s+", -1).length;
+    }
+
     /** Tables, links and indented text stay on one line. */
     @Test
     void proseWrapsAt100Columns() throws IOException {

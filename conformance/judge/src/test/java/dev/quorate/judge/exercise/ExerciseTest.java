@@ -65,7 +65,7 @@ class ExerciseTest {
         Run.of("exercise", "--new", folder.toString()).assertEnds(2, "the exercise is here already");
         Run run = Run.of("exercise", folder.toString());
         run.assertEnds(1, "No node ever becomes the leader.");
-        String page = Files.readString(Repository.ROOT.resolve("specs/raft/EXERCISE.md"));
+        String page = Files.readString(Repository.ROOT.resolve("docs/exercise.md"));
         // A slow machine also prints its progress.
         String result = run.text().replaceAll("(?m)^  1 elections .*\n", "");
         assertTrue(page.contains(result.replace(folder.toString(), "my-raft").indent(4)), run.text());

@@ -45,7 +45,7 @@ class FirstProjectTest {
         preparation.environment().put("JARS", System.getProperty("localRepository"));
         assertEquals("", output(preparation));
 
-        List<Step> steps = steps(Files.readAllLines(Repository.ROOT.resolve("conformance/toolkit/README.md")));
+        List<Step> steps = steps(Files.readAllLines(Repository.ROOT.resolve("docs/test-your-code.md")));
         assertEquals(6, steps.size(), steps::toString);
         Path place = folder.resolve("quorate");
         for (Step step : steps) {

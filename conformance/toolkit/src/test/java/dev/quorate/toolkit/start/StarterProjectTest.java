@@ -111,7 +111,7 @@ class StarterProjectTest {
                 List.of("resources/driver/Mailbox.tla", "java/dev/quorate/toolkit/driver/ChoicesAndResultsTest.java")) {
             project.append(plain(Files.readString(Path.of("src/test", file)))).append('\n');
         }
-        String page = Files.readString(Path.of("README.md"));
+        String page = Files.readString(Path.of("../../docs/test-your-code.md"));
         Matcher block = Pattern.compile("(?ms)^```(?:java|tla|xml)\n(.*?)^```").matcher(page);
         int blocks = 0;
         while (block.find()) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the commands of the first page, and compares its quotations with the files. With {@code
+ * Runs the commands of the README, and compares its quotations with the files. With {@code
  * -Dpage=07}, it tests only the pages whose names begin like that.
  */
 public class PageExamplesTest {

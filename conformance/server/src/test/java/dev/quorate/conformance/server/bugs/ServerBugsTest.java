@@ -37,8 +37,8 @@ class ServerBugsTest extends PlantedBugsTest {
     }
 
     @Test
-    void theArchitectureCountsTheFindsThatAreRepeated() throws IOException {
-        String page = Files.readString(Repository.ROOT.resolve("conformance/ARCHITECTURE.md"))
+    void theManualCountsTheFindsThatAreRepeated() throws IOException {
+        String page = Files.readString(Repository.ROOT.resolve("docs/figures.md"))
                 .replaceAll("\\s+", " ");
         List<KnownBug> shipped =
                 BUGS.stream().filter(bug -> bug.about().seen().length > 0).toList();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the procedures of {@code OPERATIONS.md} and the systemd unit as an operator would, with real processes. */
+/** Runs the procedures of {@code docs/operations.md} and the systemd unit as an operator would, with real processes. */
 @Tag("long")
 @Timeout(600)
 class OperationsTest {
@@ -83,7 +83,7 @@ class OperationsTest {
     @Tag("full")
     @Test
     void theProceduresWork() throws IOException, InterruptedException {
-        List<String> page = Files.readAllLines(SERVER.resolve("OPERATIONS.md"));
+        List<String> page = Files.readAllLines(Repository.ROOT.resolve("docs/operations.md"));
         String commands = page.stream()
                 .filter(line -> line.startsWith(INDENT))
                 .map(line -> line.substring(INDENT.length()))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The first example of {@code impl/junit/README.md}. */
+/** The example of {@code docs/cluster-in-junit.md}. */
 @Tag("long")
 class FailoverTest {
     @RegisterExtension

@@ -85,7 +85,10 @@ final class RandomRequests {
                 .withSizeDistribution(RandomDistribution.uniform());
     }
 
-    /** The README explains these differences. */
+    /**
+     * etcd 3.4.23 does not check sort options and comparisons. In a transaction, it answers a negative revision with
+     * "compacted", and does not notice that a range without an end deletes a key that is also written.
+     */
     private static boolean isKnownToDiffer(Message request, boolean isInside) {
         return switch (request) {
             case RangeRequest range ->

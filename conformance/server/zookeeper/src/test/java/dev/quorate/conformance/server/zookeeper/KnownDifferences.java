@@ -71,7 +71,11 @@ public final class KnownDifferences implements ExecutionCondition {
             Map.entry("MultiOperationTest#testMultiReadResponseByteLimitRejected", LIMITS),
             Map.entry("MultiOperationTest#testMultiReadResponseByteLimitUnderBudgetAllowed", LIMITS));
 
-    /** Whether ZooKeeper and Quorate must answer a request in the same way. The README explains the exceptions. */
+    /**
+     * Whether ZooKeeper and Quorate must answer a request in the same way. The exceptions are requests that no client
+     * sends and that ZooKeeper handles by accident, its configuration, which a single server keeps empty, and the scheme
+     * x509, which it knows only with TLS.
+     */
     static boolean isComparable(ExtremeRequest request) {
         boolean isMulti = request.type() == OpCode.multi;
         return COMPARED.contains(request.type())

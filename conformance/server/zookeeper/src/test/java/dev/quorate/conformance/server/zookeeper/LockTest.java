@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The second example of {@code impl/junit/README.md}. */
+/** The example with Curator that {@code docs/cluster-in-junit.md} links to. */
 @Tag("long")
 class LockTest {
     @RegisterExtension
