@@ -37,7 +37,8 @@ class ExamplesTest {
     })
     void theTestFindsThePlantedBug(String example, String changed, String test) throws Exception {
         Path sources = Path.of("src/test/java/examples", example);
-        List<String> page = Stream.of(Files.readString(Path.of("../../docs/examples.md")).split("\n## ", -1))
+        List<String> page = Stream.of(
+                        Files.readString(Path.of("../../docs/examples.md")).split("\n## ", -1))
                 .filter(section -> section.contains(sources + "/"))
                 .flatMap(String::lines)
                 .toList();

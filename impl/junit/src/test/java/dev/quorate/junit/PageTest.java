@@ -19,9 +19,8 @@ class PageTest {
 
     @Test
     void eachExampleIsInTheFileThatThePageLinksTo() throws IOException {
-        List<MatchResult> examples = EXAMPLE.matcher(Files.readString(PAGE))
-                .results()
-                .toList();
+        List<MatchResult> examples =
+                EXAMPLE.matcher(Files.readString(PAGE)).results().toList();
         assertEquals(1, examples.size());
         for (MatchResult example : examples) {
             assertTrue(

@@ -38,8 +38,8 @@ class ServerBugsTest extends PlantedBugsTest {
 
     @Test
     void theManualCountsTheFindsThatAreRepeated() throws IOException {
-        String page = Files.readString(Repository.ROOT.resolve("docs/figures.md"))
-                .replaceAll("\\s+", " ");
+        String page =
+                Files.readString(Repository.ROOT.resolve("docs/figures.md")).replaceAll("\\s+", " ");
         List<KnownBug> shipped =
                 BUGS.stream().filter(bug -> bug.about().seen().length > 0).toList();
         for (String sentence : List.of(
