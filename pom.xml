@@ -76,12 +76,12 @@
     </surefire.jvm>
     <!--
       A library that a release publishes sets internal and module.name. It may set javadoc.files to the source files
-      that its users call. conformance/release/README.md lists the libraries.
+      that its users call. docs/install.md lists the libraries.
     -->
     <internal>true</internal>
     <module.name/>
     <javadoc.files>**</javadoc.files>
-    <!-- The first of the three tiers of tests, which conformance/README.md describes. Profiles choose the others. -->
+    <!-- The first of the three tiers of tests, which .github/CONTRIBUTING.md describes. Profiles choose the others. -->
     <surefire.groups>any() | none()</surefire.groups>
     <surefire.excludedGroups>long | full | soak</surefire.excludedGroups>
     <!-- Whether tests with the tag "sized" run at their full size. -->

@@ -31,6 +31,30 @@ import java.util.function.Supplier;
  *
  * <p>The other methods change a setting, and return this object. Unless the search has a time limit, equal settings
  * give the same verdict.
+ *
+ * <p><b>Limits,</b> besides those in {@code docs/judge.md}:
+ *
+ * <ul>
+ *   <li>The default search misses some rare mistakes, such as a removed leader that counts itself for reads, a vote for
+ *       a request of an earlier term, or a deposed leader that answers its old reads when it leads again.
+ *   <li>Harm is much rarer than a broken rule, so a search by harm alone needs many more steps. A run ends at its first
+ *       harm. With a slow library, shrinking and the search for harm often end too soon. One finding can stand for two
+ *       bugs.
+ *   <li>A leader may commit an older entry that all voters have, as long as these have never changed. The paper allows
+ *       that, but the proof does not cover it. After a joint change before the leader's first commit, a run is judged
+ *       by harm and progress alone.
+ *   <li>{@code Progress} demands that all voters apply a new command within 400 ticks after the faults, and two more
+ *       for each entry of the longest log. It uses links without delay, and demands an answer for only one command and
+ *       one read. Ignoring it also ignores {@code Availability} and {@code Idle}.
+ *   <li>No rule demands that a change of members ends. After 200 ticks without progress, removed nodes are shut down,
+ *       so a removed leader that never steps down passes.
+ *   <li>The clients can starve a Raft that has neither a no-op nor the guard of the paper's section 6. Learners as in
+ *       Ongaro's thesis can fail {@code Availability}; see the model {@code raft-complete/learner-ahead}.
+ *   <li>Messages must be reported in the order in which they were made. An old {@code Ack} that leaves after a later
+ *       vote breaks {@code NoLaterVote}.
+ *   <li>Without the feature {@code replies}, a read is stale if it misses a command that any node has applied.
+ *   <li>If stalled nodes answer each other for ever, the report can take many minutes, whatever the time limit is.
+ * </ul>
  */
 public final class Judge {
     /** The default length of a search. */

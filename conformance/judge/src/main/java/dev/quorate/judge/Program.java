@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * The nodes of a program in any language. One process hosts all of them, and speaks the line protocol of
- * {@code conformance/judge/PROTOCOL.md} on its standard input and output.
+ * {@code docs/judge-protocol.md} on its standard input and output.
  */
 public final class Program implements Adapter.Factory, AutoCloseable {
     /** The version of the line protocol. */

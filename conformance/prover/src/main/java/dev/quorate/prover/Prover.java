@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Proves that the invariants of a spec hold for any size. The README of this module explains how to write a proof.
+ * Proves that the invariants of a spec hold for any size. {@code docs/proofs.md} explains how to write a proof.
  */
 public final class Prover {
     /** The name of the model that a spec with a proof has. */

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Example: quorate exercise --new my-raft, then quorate exercise my-raft",
-            "The exercise is described in specs/raft/EXERCISE.md."
+            "The exercise is described in docs/exercise.md."
         })
 final class ExerciseCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 300;

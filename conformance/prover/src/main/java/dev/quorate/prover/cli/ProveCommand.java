@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = "Prove invariants for any size: those of Paxos, Raft and Zab, or your own.")
 final class ProveCommand implements Callable<Integer>, ClaimDecider {
     static final String NO_SOLVER =
-            "not run, because the native library of z3 does not load on this machine; see conformance/LIMITS.md";
+            "not run, because the native library of z3 does not load on this machine; see docs/proofs.md";
 
     @Parameters(
             paramLabel = "SPEC[/MODEL]|FILE",

@@ -92,6 +92,22 @@ import org.objectweb.asm.Opcodes;
  *
  * <p>This takes about half a minute for 200,000 steps, and memory for all states of the model. For much larger models,
  * write the code as a pure function and use {@code Quorate.model}.
+ *
+ * <p><b>Limits.</b> The check can miss these mistakes:
+ *
+ * <ul>
+ *   <li>A guard that is part of a set, as in {@code \E c \in {d \in Client : open}}, is not tested. The report names
+ *       such an action, unless the spec never offers the missing values.
+ *   <li>Where an action is disabled, only the first 10,000 values of its sets are tried. All actions behind one {@code
+ *       IF} or guard in {@code Next} share 200 values.
+ *   <li>With {@link #asRefinement}, a mistake can pass as a refusal if it takes more than two calls to show.
+ *   <li>Only random walks look for the later effects of a variable that {@code state()} leaves out. They end after ten
+ *       seconds, and the report says if they were not finished.
+ * </ul>
+ *
+ * <p>A constant set in {@code Next} is listed even if a guard switches it off, so a huge one fills the heap. If one arm
+ * of an {@code IF} makes a choice and the other does nothing, the method for the choice must refuse in the other arm.
+ * To let it return true there, add an overload without the choice.
  */
 public final class Spec {
     private static final int OUR_RELEASE = 25;
@@ -204,6 +220,48 @@ public final class Spec {
      *
      * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck:3.7} as a test dependency.
      * Start the JVM with {@code -Djdk.reflect.useNativeAccessorOnly=true}.
+     *
+     * <p><b>It can miss a race</b> in these cases:
+     *
+     * <ul>
+     *   <li>The race needs three calls or several switches between the threads, or is in a method with dozens of reads
+     *       and writes. The 20 most promising pairs get 200 interleavings each, and the others 20.
+     *   <li>The cause is a missing {@code volatile}, because only interleavings are tried.
+     *   <li>The race is in a class that is not watched: one of the JDK outside {@code java.util}, {@code Arrays},
+     *       fastutil, a class named {@code *ClassLoader*}, or one that only a {@code MethodHandle} or the JDK calls.
+     *       Loggers are not watched while they write a line.
+     *   <li>The race is in another jar than the class that you pass. A call of such a jar first counts as one step.
+     *       Later rounds look inside the jars, which can take minutes.
+     *   <li>The race depends on the time or on identity hash codes. Under Lincheck, the clock stands still, and all
+     *       these codes are 0.
+     *   <li>With {@link #asRefinement}, the race only causes refusals.
+     *   <li>A thread makes two calls, and an argument of them may have been taken away. Such an execution is not
+     *       judged.
+     * </ul>
+     *
+     * <p><b>It ends undecided, or blames correct code,</b> in these cases:
+     *
+     * <ul>
+     *   <li>The code starts threads, changes static fields, chooses at random, orders locks by identity hash codes, or
+     *       gives a {@code ConcurrentHashMap} or {@code Hashtable} keys without a {@code hashCode} of their own, such
+     *       as enums.
+     *   <li>The code waits for long. Lincheck takes 1,000 rounds of a loop for a livelock, and a thread that waits for
+     *       a lock of {@code java.util.concurrent} loops. So a deadlock of such locks is undecided, and so are long
+     *       work under one and a recursion of depth 30.
+     *   <li>The code relies on a timeout. The other thread need not run during a {@code sleep} or a timed {@code wait},
+     *       and the timeouts of {@code java.util.concurrent} never end. A loop that sleeps makes the test take minutes.
+     *   <li>Code that is not watched holds a lock while it calls watched code, as a proxy's handler, a logger or {@code
+     *       StringBuffer.append(list)} can.
+     *   <li>A class has a method with about 150 lines of calls, or 40 with ASM 9.11, or another class loader uses its
+     *       name. If such a class only encloses the code, the report names it, and races in its own methods pass.
+     *   <li>A method returns a live view, because results are read after the threads have ended. Or the result of a
+     *       refusal differs each time.
+     *   <li>The code chooses or refuses differently with two threads than with one, or a variable that {@code state()}
+     *       leaves out decides whether a call is enabled.
+     *   <li>The spec is undefined a few steps beyond its {@code CONSTRAINT}.
+     * </ul>
+     *
+     * <p>It refuses an ASM that is older than the JDK, and {@code -Dlincheck.instrumentAllClasses=true}.
      */
     public Spec underThreads() {
         return with(copy -> copy.usesThreads = true);
@@ -264,7 +322,7 @@ public final class Spec {
         return with(copy -> copy.results.put(method, Optional.empty()));
     }
 
-    /** Sets how long one call of the code may take. The default is 10 seconds. */
+    /** Sets how long one call may take; by default 10 seconds. The first call of the constructor has no limit. */
     public Spec timeLimit(Duration ofOneCall) {
         return with(copy -> copy.timeLimit = ofOneCall);
     }

@@ -120,7 +120,7 @@ public final class MemberChanges {
         if (client.members().fixed()) {
             throw new UnsupportedOperationException(
                     "only Raft can add and remove servers while it runs. With the other protocols, restore a"
-                            + " snapshot into a new cluster; see OPERATIONS.md");
+                            + " snapshot into a new cluster; see docs/operations.md");
         }
     }
 

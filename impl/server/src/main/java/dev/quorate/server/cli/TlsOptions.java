@@ -37,7 +37,7 @@ final class TlsOptions {
             return Optional.empty();
         } else if (authority == null || certificate == null || key == null) {
             throw new UsageException("TLS needs all three: --tls-ca, --tls-cert and --tls-key;"
-                    + " OPERATIONS.md shows how to create these files");
+                    + " docs/operations.md shows how to create these files");
         }
         return Optional.of(new Tls(authority, certificate, key));
     }

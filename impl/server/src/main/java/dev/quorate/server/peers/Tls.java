@@ -8,7 +8,7 @@ import java.util.Optional;
  * The files for mutual TLS, in which both sides have a certificate from the same authority. All are PEM files.
  *
  * <p>A node's certificate contains the node's id as common name or DNS name, and has the extended key usages serverAuth
- * and clientAuth. A client's has only clientAuth. OPERATIONS.md shows how to create such files.
+ * and clientAuth. A client's has only clientAuth. docs/operations.md shows how to create such files.
  *
  * @param authority the authority's certificate, or several
  * @param certificate this side's certificate, followed by intermediate ones if there are any

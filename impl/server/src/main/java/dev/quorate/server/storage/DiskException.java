@@ -15,7 +15,7 @@ public final class DiskException extends RuntimeException {
 
     /** The advice wherever a server may be the last one with data. */
     public static final String LOST_MAJORITY =
-            "If a majority has lost its data, see \"Recover from one data folder\" in OPERATIONS.md";
+            "If a majority has lost its data, see \"Recover from one data folder\" in docs/operations.md";
 
     private static final String RESTORE =
             ". Nothing was changed. To recover, move the folder away, start this server with an empty one,"

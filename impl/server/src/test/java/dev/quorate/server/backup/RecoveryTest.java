@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 class RecoveryTest {
 
-    private static final String ADVICE = "see \"Recover from one data folder\" in OPERATIONS.md";
+    private static final String ADVICE = "see \"Recover from one data folder\" in docs/operations.md";
     private static final int KEYS = 100;
 
     @TempDir

@@ -403,7 +403,7 @@ class StorageTest {
                 log + " is corrupt at byte " + second + ": record 2 is damaged, although it was synced (see byte "
                         + (second + 42) + "). Nothing was changed. To recover, move the folder away,"
                         + " start this server with an empty one, and run `quorate admin replace ID`."
-                        + " If a majority has lost its data, see \"Recover from one data folder\" in OPERATIONS.md",
+                        + " If a majority has lost its data, see \"Recover from one data folder\" in docs/operations.md",
                 refused(IDENTITY));
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * All changes to the bundled TLC. {@link TlcLoader} loads the patched classes, and {@code TlcRun} puts them on the
- * classpath of TLC's process. The helpers explain each bug, and this module's README lists them.
+ * classpath of TLC's process. The helpers explain each bug, and {@code docs/tlc.md} names TLC's issues.
  */
 public final class TlcPatches {
     // Class names have slashes, because that is how the result cache finds the helpers in this class's constant pool.

@@ -3,6 +3,6 @@
  * dev.quorate.harness.binding.Binding}, because the names of events, messages and fields come from its types.
  *
  * <p>Start at {@link dev.quorate.harness.scenario.ScenarioFile}. The format is described in {@code
- * traces/README.md}.
+ * docs/scenarios.md}.
  */
 package dev.quorate.harness.scenario;

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "                                   writes a page to step through; ? is its help",
             "  quorate show raft-figure-8       plays a scenario on the Java code",
             "Exit status 1 means that a scenario does not go as it expects, or as recorded.",
-            "traces/README.md describes their format."
+            "docs/scenarios.md describes their format."
         })
 public final class ShowCommand implements Callable<Integer>, ClaimDecider {
     @Parameters(

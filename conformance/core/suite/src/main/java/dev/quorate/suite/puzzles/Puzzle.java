@@ -19,7 +19,7 @@ import java.util.Map;
 
 /**
  * A scenario that runs with a planted bug. A reader continues it, and has a few moves to violate a property. A move is
- * one line of a scenario. {@code traces/README.md} describes the format.
+ * one line of a scenario. {@code docs/scenarios.md} describes the format.
  *
  * @param setUp the scenario that a reader continues
  * @param whole the same, followed by the solution

@@ -52,7 +52,7 @@ final class PuzzleFile {
     Field one(String key) {
         List<Field> found = all(key);
         if (found.isEmpty()) {
-            throw new BadInputException(name + ": a puzzle needs a line \"" + key + "\"; see traces/README.md");
+            throw new BadInputException(name + ": a puzzle needs a line \"" + key + "\"; see docs/scenarios.md");
         } else if (found.size() > 1) {
             throw wrong(found.get(1), "a puzzle has only one line \"" + key + "\"");
         } else if (found.get(0).text().isEmpty() && !key.equals(SOLUTION)) {

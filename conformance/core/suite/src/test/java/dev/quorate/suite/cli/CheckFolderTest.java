@@ -375,7 +375,7 @@ class CheckFolderTest {
 
     @Test
     void theWorkflowOfThePageRuns() throws IOException {
-        String page = Files.readString(Path.of("../checker/CI.md"));
+        String page = Files.readString(Path.of("../../../docs/ci.md"));
         JsonNode workflow =
                 new YAMLMapper().readTree(page.replaceFirst("(?s).*```yaml\n(name: specs\n.*?)```.*", "$1"));
         List<String> files = new ArrayList<>();

@@ -158,9 +158,9 @@ class ShowScenarioTest {
     @Test
     void theExampleOfThePageWorksAsDescribed() throws IOException {
         String page =
-                Files.readString(Repository.ROOT.resolve("traces/README.md")).replace("\n    ", "\n");
+                Files.readString(Repository.ROOT.resolve("docs/scenarios.md")).replace("\n    ", "\n");
         String example = page.substring(page.indexOf("# Two lines"), page.indexOf("After each line"));
-        String output = page.substring(page.indexOf("deliver n1->n2\n>"), page.indexOf("\n\n### Steps"));
+        String output = page.substring(page.indexOf("deliver n1->n2\n>"), page.indexOf("\n\n## Steps"));
         play(example).assertEnds(0, output);
     }
 

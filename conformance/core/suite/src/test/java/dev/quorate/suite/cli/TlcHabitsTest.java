@@ -336,7 +336,7 @@ Next == x' = [i \\in 1..Len(x) + 1 |-> [a |-> i, b |-> %s]]""".formatted(field),
     @Test
     void aLogWithOneWrongLineFailsWithThatLine() throws IOException {
         Pattern.compile("(?s)`(\\w+\\.\\w+)`:\n\n```\\w*\n(.*?)```")
-                .matcher(Files.readString(Path.of("../checker/TRACE-SPECS.md")))
+                .matcher(Files.readString(Path.of("../../../docs/logs.md")))
                 .results()
                 .forEach(file -> box.write("specs/" + file.group(1), file.group(2)));
         box.check().assertEnds(0, "verified");

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *
  * <p>A run has three parts. First, faults strike while clients work. Then only a bare majority of the servers is left, and
  * a write must succeed; or a minority stays sick, as {@link ProgressCheck} describes. At last all servers return, and must
- * reach the same state. The README of this module lists the properties.
+ * reach the same state. {@code docs/server-design.md} lists the properties.
  */
 public final class ClusterSimulation {
     /** The longest election timeout of a server, in microseconds. */

@@ -289,7 +289,7 @@ record SickServers(
         return ENTRY_BYTES * (int) cluster.environment.settings.get(ServerSettings.COMPACT_EVERY);
     }
 
-    /** The size that {@code OPERATIONS.md} asks for, but with the state for the quota, and with shorter logs. */
+    /** The size that {@code docs/operations.md} asks for, but with the state for the quota, and with shorter logs. */
     private long smallDiskBytes() {
         long state = cluster.servers.stream()
                 .flatMap(server -> server.life().stream())

@@ -40,7 +40,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** A node of SOFAJRaft. See README.md for how its threads, clock, calls and disk are replaced. */
+/** A node of SOFAJRaft. README.md says what the adapter replaces, and what it leaves out. */
 public final class JRaftAdapter implements Adapter, Disk.Watcher {
     private final Host host;
     private final Disk disk;
