@@ -13,9 +13,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Mappers;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.SourceLine;
 import dev.quorate.checker.tlc.TlcOptions;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -138,7 +139,7 @@ public final class FileOperators {
     private static synchronized Value writeText(StringValue file, String text) throws IOException {
         Path path = home.resolve(file.val.toString());
         Path read = READ_EARLY.get(path.normalize());
-        if (read != null && !ModelFile.readText(read).equals(text)) {
+        if (read != null && !TextFile.read(read).equals(text)) {
             throw Overrides.unsupported(
                     "a change of " + file + ", which a constant definition has read; delete the file first");
         }
@@ -150,7 +151,7 @@ public final class FileOperators {
     /** The value in a file. */
     @Replaces(operator = "Json!JsonDeserialize")
     public static Value read(StringValue file) {
-        return parse(ModelFile.readText(find(file)), find(file));
+        return parse(TextFile.read(find(file)), find(file));
     }
 
     /** The sequence of the values in a file, which has one in each line. */
@@ -160,14 +161,15 @@ public final class FileOperators {
         long bytes = path.toFile().length();
         if (bytes <= SHORT_LOG_BYTES) {
             return LOGS.computeIfAbsent(
-                    ModelFile.readText(path), text -> log(path, text.toString().lines(), true));
+                    TextFile.read(path), text -> log(path, text.toString().lines(), true));
         }
         return LOGS.computeIfAbsent(List.of(path, bytes, path.toFile().lastModified()), version -> {
-            try (Stream<String> lines = Files.lines(path)) {
-                return log(path, lines, false);
-            } catch (IOException | UncheckedIOException e) {
-                // This explains what is wrong with the file.
-                return log(path, ModelFile.readText(path).lines(), true);
+            try (BufferedReader text = TextFile.open(path)) {
+                return log(path, text.lines(), false);
+            } catch (IOException e) {
+                throw TextFile.unreadable(path, e);
+            } catch (UncheckedIOException e) {
+                throw TextFile.unreadable(path, e.getCause());
             }
         });
     }

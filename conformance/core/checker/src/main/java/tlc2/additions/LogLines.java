@@ -1,15 +1,15 @@
 package tlc2.additions;
 
 import dev.quorate.checker.isolated.engine.Definitions;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.SourceLine;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.EvalControl;
@@ -130,8 +130,9 @@ public final class LogLines {
 
     /** A long log is read again. */
     private static String textOf(SourceLine line) {
-        try (Stream<String> lines = Files.lines(line.file())) {
-            return lines.skip(line.line() - 1L)
+        try (BufferedReader log = TextFile.open(line.file())) {
+            return log.lines()
+                    .skip(line.line() - 1L)
                     .findFirst()
                     .filter(text -> !text.isBlank())
                     .orElse(GONE);

@@ -1,6 +1,7 @@
 package tlc2.corrections;
 
 import dev.quorate.checker.isolated.GraphState;
+import dev.quorate.checker.output.TlcOutput;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -24,7 +25,6 @@ import tlc2.util.FP64;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.SubsetValue;
 import util.Assert;
-import util.ToolIO;
 import util.UniqueString;
 
 /** What TLC's simulation leaves out, or gets wrong. */
@@ -47,10 +47,11 @@ public final class Simulations {
         }
         MP.printMessage(EC.TLC_COMPUTING_INIT);
         if (!tool.livenessIsTrue()) {
-            ToolIO.out.println(TlcMessages.WARNING
-                    + "a simulation tests only []P and [][A]_v, not liveness. It leaves out the rest of "
-                    + TlcMessages.whole(
-                            String.join(", ", new TreeSet<>(List.of(((Tool) tool).getImpliedTemporalNames())))));
+            String names = String.join(", ", new TreeSet<>(List.of(((Tool) tool).getImpliedTemporalNames())));
+            TlcMessages.print(
+                    TlcOutput.UNCHECKED,
+                    "the liveness in " + TlcMessages.whole(names)
+                            + ", because a simulation tests only []P and [][A]_v");
         }
         StateVec states = tool.getInitStates();
         for (int i = 0; i < states.size(); i++) {

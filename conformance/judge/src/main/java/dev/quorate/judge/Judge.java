@@ -1,7 +1,7 @@
 package dev.quorate.judge;
 
 import dev.quorate.checker.model.BadInputException;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.search.Watchdog;
 import dev.quorate.judge.adapter.Adapter;
@@ -202,7 +202,7 @@ public final class Judge {
      * @throws BadInputException if the file is no scenario for this adapter, or as for {@link #search}
      */
     public Replayed replay(Path file) {
-        String text = ModelFile.readText(file);
+        String text = TextFile.read(file);
         // A failure must not replace the file that is being played.
         String name = "replay-of-" + file.getFileName().toString().replaceFirst("\\.txt$", "");
         return watched(

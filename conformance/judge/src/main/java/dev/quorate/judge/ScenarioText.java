@@ -124,7 +124,7 @@ final class ScenarioText {
         Setup setup = null;
         List<Line> lines = new ArrayList<>();
         int number = 0;
-        for (String whole : text.replace("\uFEFF", "").lines().toList()) {
+        for (String whole : text.lines().toList()) {
             number++;
             String line = Fact.oneLine(whole.replaceFirst("#.*", ""));
             try {

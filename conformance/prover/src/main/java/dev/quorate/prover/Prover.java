@@ -5,6 +5,7 @@ import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.logic.Solver;
@@ -148,7 +149,7 @@ public final class Prover {
     /** A module and those that it uses, as a model finds them. */
     private List<String> textsOf(String module, Model reader) {
         return new ModuleFiles(reader.module().resolveSibling(module + ".tla"), catalog.library())
-                .all().stream().map(ModelFile::readModule).toList();
+                .all().stream().map(TextFile::readLeniently).toList();
     }
 
     private static Result run(

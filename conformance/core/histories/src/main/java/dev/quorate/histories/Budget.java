@@ -62,6 +62,6 @@ final class Budget {
         }
         return configurations.get() > limits.configurations()
                 ? "the limit of %,d configurations".formatted(limits.configurations())
-                : "the limit of %.1f s".formatted(limits.time().toMillis() / 1e3);
+                : "the time limit";
     }
 }

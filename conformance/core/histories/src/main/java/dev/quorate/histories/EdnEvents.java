@@ -1,12 +1,11 @@
 package dev.quorate.histories;
 
-import java.io.CharConversionException;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import us.bpsm.edn.EdnException;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.parser.Parseable;
@@ -25,7 +24,7 @@ final class EdnEvents {
     private final Events events;
     private final Parser parser = Edn.parser();
 
-    EdnEvents(Reader reader, Events events) {
+    EdnEvents(BufferedReader reader, Events events) {
         text = new Lines(reader);
         this.events = events;
     }
@@ -70,8 +69,8 @@ final class EdnEvents {
             }
             return Edn.untagged(value);
         } catch (EdnException e) {
-            if (e.getCause() instanceof CharacterCodingException coding) {
-                throw coding;
+            if (e.getCause() instanceof IOException unreadable) {
+                throw unreadable;
             }
             throw events.wrong(
                     line,
@@ -143,43 +142,53 @@ final class EdnEvents {
         throw events.wrong(line, ":version: expected an integer, found " + Events.shortened(map.get(VERSION)));
     }
 
-    /** A reader that counts lines. */
+    /** A reader that counts lines, and turns what Clojure prints beyond EDN into symbols. */
     private static final class Lines implements Parseable {
-        private final Reader reader;
-        private int line = 1;
-        private int unread = END_OF_INPUT;
+        /** A string or a character, which stay; the mark of a pattern, a variable or infinity; or a ratio or hexadecimal number. */
+        private static final Pattern CLOJURE = Pattern.compile(
+                "(\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|\\\\.)|(?<![^\\s,\\[({])(?:#(?=\")|#['#]|(-?\\d++[x/]\\w++))");
+
+        private final BufferedReader reader;
+        private String text = "";
+        private int at;
+        private int line;
         private boolean ended;
 
-        Lines(Reader reader) {
+        Lines(BufferedReader reader) {
             this.reader = reader;
         }
 
         @Override
         public int read() throws IOException {
-            int next = unread;
-            if (next == END_OF_INPUT) {
-                next = reader.read();
-            }
-            unread = END_OF_INPUT;
-            if (next < 0) {
-                ended = true;
-                return END_OF_INPUT;
-            } else if (next == '\n') {
+            if (at == text.length()) {
+                String next = reader.readLine();
+                ended = next == null;
+                if (next == null) {
+                    return END_OF_INPUT;
+                }
+                text = asEdn(next) + '\n';
+                at = 0;
                 line++;
             }
-            return next;
+            return text.charAt(at++);
+        }
+
+        /** No value of a client is a symbol, so such a number is refused where it matters. */
+        private static String asEdn(String line) {
+            if (!line.contains("#") && !line.contains("/") && !line.contains("0x")) {
+                return line;
+            }
+            return CLOJURE.matcher(line)
+                    .replaceAll(found -> found.group(2) != null
+                            ? "number-" + found.group(2).replace("/", "-over-")
+                            : found.group(1) != null ? "$1" : "");
         }
 
         @Override
-        public void unread(int character) throws IOException {
-            if (character == END_OF_INPUT) {
-                return;
-            } else if (unread != END_OF_INPUT) {
-                throw new CharConversionException("more than one character is unread");
-            } else if (character == '\n') {
-                line--;
+        public void unread(int character) {
+            if (character != END_OF_INPUT) {
+                at--;
             }
-            unread = character;
         }
 
         @Override

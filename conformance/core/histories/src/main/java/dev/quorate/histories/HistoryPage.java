@@ -80,7 +80,8 @@ public final class HistoryPage {
 
     private ObjectNode data() {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
-        data.put("name", report.history().name());
+        // The name is usually a path, and the page may be shared.
+        data.put("name", report.history().name().replaceFirst("(?s).*[/\\\\]", ""));
         data.put("model", report.model().name());
         data.put("verdict", report.verdict().name());
         ArrayNode rows = data.putArray("operations");

@@ -1,10 +1,15 @@
 package dev.quorate.histories;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,19 +26,40 @@ public final class HistoryReader {
      * Reads a history.
      *
      * @param format the file format; if empty, it is detected from the beginning of the file
-     * @throws InvalidHistoryException if the file is not a valid history; the message has the line and what was
-     *     expected there
+     * @throws InvalidHistoryException if the file is larger than a quarter of the heap, or is not a valid history; the
+     *     message then has the line and what was expected there
      */
     public static History read(Path file, Optional<Format> format) {
         if (!Files.isRegularFile(file)) {
             throw new InvalidHistoryException(file + ": there is no such file; a history must be a regular file");
         }
-        try (BufferedReader reader = Files.newBufferedReader(file)) {
+        long most = Runtime.getRuntime().maxMemory() / 4;
+        if (file.toFile().length() > most) {
+            throw new InvalidHistoryException(
+                    "%s: this file is larger than %,d MB, a quarter of the heap; JAVA_TOOL_OPTIONS=-Xmx sets the heap"
+                            .formatted(file, most >> 20));
+        }
+        // Unlike the readers of Files, that of a channel ends when its thread is interrupted.
+        try (BufferedReader reader = new BufferedReader(Channels.newReader(FileChannel.open(file), UTF_8))) {
             return read(reader, file.toString(), format);
         } catch (CharacterCodingException e) {
-            throw new InvalidHistoryException(file + ": expected text in UTF-8, found invalid bytes", e);
+            throw new InvalidHistoryException(
+                    file + firstInvalidLine(file) + ": this line is not in UTF-8; convert the file", e);
         } catch (IOException e) {
             throw new InvalidHistoryException(file + ": cannot read the file: " + e.getMessage(), e);
+        }
+    }
+
+    /** A reader decodes many lines ahead, so its caller does not know which one has failed. */
+    private static String firstInvalidLine(Path file) {
+        try (BufferedReader text = new BufferedReader(new InputStreamReader(Files.newInputStream(file), UTF_8))) {
+            return ":"
+                    + (text.lines()
+                                    .takeWhile(line -> line.indexOf('\uFFFD') < 0)
+                                    .count()
+                            + 1);
+        } catch (IOException e) {
+            return "";
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Random;
 
 /**
  * Writes events as JSON lines, one at a time. The output is buffered, so it is complete only after {@link #close}. It
@@ -35,7 +36,7 @@ public final class HistoryWriter implements AutoCloseable {
 
     /** Writes a whole history to a file. If this fails, the file does not exist or keeps its old content. */
     public static void write(History history, Path file) {
-        Path partial = file.resolveSibling(file.getFileName() + ".partial");
+        Path partial = file.resolveSibling("%s.%08x.partial".formatted(file.getFileName(), new Random().nextInt()));
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             // A link, a pipe or a device must stay what it is.

@@ -37,13 +37,7 @@ class BudgetTest {
     void theTimeIsLimitedToo() {
         Budget budget = new Budget(new SearchLimits(Duration.ZERO, 100));
         assertTrue(budget.isSpent());
-        assertEquals("the limit of 0.0 s", budget.exceeded());
-    }
-
-    @Test
-    void theLimitThatWasExceededIsNamed() {
-        Budget budget = new Budget(new SearchLimits(Duration.ofMillis(-1500), 0));
-        assertEquals("the limit of -1.5 s", budget.exceeded());
+        assertEquals("the time limit", budget.exceeded());
     }
 
     @Test

@@ -76,6 +76,20 @@ class HistoryReaderTest {
     }
 
     @Test
+    void whatClojurePrintsBeyondEdnDoesNotMatterInOtherFields() {
+        String fields =
+                ":client #object[java.lang.Object 0x3f3c966c \"a 0x1\"], :skew -3/2, :is #\"a\\\\.b\", :by #'a/b, :max ##Inf";
+        assertEquals(read(EDN), read(EDN.replace(":time 10", fields)));
+        assertEquals(
+                "process 0: write \"a 3/2\"",
+                read(EDN.replace(":value 3", ":value \"a 3/2\""))
+                        .operations()
+                        .getFirst()
+                        .toString());
+        assertRefused(EDN.replace(":value 3", ":value 3/2"), "h:2: :value: expected nil");
+    }
+
+    @Test
     void aVectorOfEventsIsRead() {
         String vector = "[" + EDN.substring(EDN.indexOf('\n')) + "]\n";
         assertEquals(3, read(vector).operations().size());
@@ -120,8 +134,8 @@ class HistoryReaderTest {
 
     @Test
     void aFailedWriteLeavesTheFileAsItWas() throws Exception {
-        Path file = folder.resolve("a");
-        Files.createDirectories(folder.resolve("a.partial/in the way"));
+        // The name of its temporary file is too long.
+        Path file = folder.resolve("a".repeat(250));
         assertThrows(UncheckedIOException.class, () -> HistoryWriter.write(read(READ), file));
         assertFalse(Files.exists(file));
         Files.writeString(file, "old");
@@ -192,7 +206,7 @@ class HistoryReaderTest {
         Path bytes = Files.write(folder.resolve("bytes"), new byte[] {'{', (byte) 0xff, (byte) 0xfe, 0});
         assertTrue(assertThrows(InvalidHistoryException.class, () -> HistoryReader.read(bytes, Optional.empty()))
                 .getMessage()
-                .contains("expected text in UTF-8"));
+                .contains("bytes:1: this line is not in UTF-8"));
         assertThrows(InvalidHistoryException.class, () -> HistoryReader.read(folder.resolve("none"), Optional.empty()));
     }
 
@@ -242,7 +256,7 @@ class HistoryReaderTest {
         assertRefused(EDN + "{:process 2, :type :inv", "h:9: expected an EDN map, found the end of the file");
         assertRefused("{:process 0\n:type :invoke\n:f :read}\n7", "h:4: expected an EDN map such as");
         assertRefused(EDN + "\0", "h:9: expected an EDN map");
-        assertRefused("[" + EDN, "h:9: expected ] to end the list of line 1, found the end");
+        assertRefused("[" + EDN, "h:8: expected ] to end the list of line 1, found the end");
         assertRefused("[]" + EDN, "expected the end of the file after the list");
         assertRefused(EDN + "{:process 2, :type}", "h:9: expected an EDN map");
         assertRefused(EDN + "{:id #uuid \"x\"}", "h:9: expected an EDN map, found invalid EDN");

@@ -1,7 +1,6 @@
 package dev.quorate.course.site;
 
-import static dev.quorate.harness.page.TracePage.escaped;
-
+import dev.quorate.checker.verdict.Escaped;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -67,11 +66,12 @@ final class Code {
             while (token.group(group) == null) {
                 group++;
             }
-            html.append(escaped(text.substring(end, token.start())));
+            html.append(Escaped.html(text.substring(end, token.start())));
             // A comment may have several lines.
-            html.append(escaped(token.group()).replaceAll("\\S.*", "<i class=\"" + KINDS.get(group - 1) + "\">$0</i>"));
+            html.append(Escaped.html(token.group())
+                    .replaceAll("\\S.*", "<i class=\"" + KINDS.get(group - 1) + "\">$0</i>"));
             end = token.end();
         }
-        return html.append(escaped(text.substring(end))).toString();
+        return html.append(Escaped.html(text.substring(end))).toString();
     }
 }

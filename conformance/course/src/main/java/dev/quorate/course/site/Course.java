@@ -1,9 +1,10 @@
 package dev.quorate.course.site;
 
-import static dev.quorate.harness.page.TracePage.escaped;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.TextFile;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.harness.page.TracePage;
 import dev.quorate.harness.scenario.Playback;
 import dev.quorate.harness.scenario.ScenarioFile;
@@ -99,7 +100,7 @@ public final class Course {
                     : Code.block(
                             name.substring(name.lastIndexOf('.') + 1), new String(Files.readAllBytes(file), UTF_8));
             String title = file.getFileName().toString();
-            return layout.page(file, new Article(title, "<h1>" + escaped(title) + "</h1>\n" + content, List.of()));
+            return layout.page(file, new Article(title, "<h1>" + Escaped.html(title) + "</h1>\n" + content, List.of()));
         }
 
         private String played(Path file) throws IOException {
@@ -110,7 +111,7 @@ public final class Course {
                 return puzzle.page(sharing, root);
             }
             String name = file.getFileName().toString().replace(".txt", "");
-            Playback playback = ScenarioFile.of(name, Files.readString(file)).play();
+            Playback playback = ScenarioFile.of(name, TextFile.read(file)).play();
             playback.problems().forEach(problems);
             return sharing.of(Map.of(name, playback.trace().get()));
         }
@@ -120,7 +121,9 @@ public final class Course {
             return list(folder).stream()
                     .map(file -> {
                         String name = file.getFileName().toString();
-                        return name.matches(".*\\.(tla|java|md|txt)") ? links.link(folder, file, name) : escaped(name);
+                        return name.matches(".*\\.(tla|java|md|txt)")
+                                ? links.link(folder, file, name)
+                                : Escaped.html(name);
                     })
                     .collect(Collectors.joining("</li>\n<li>", "<ul><li>", "</li></ul>"));
         }

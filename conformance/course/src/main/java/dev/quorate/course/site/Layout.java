@@ -1,7 +1,6 @@
 package dev.quorate.course.site;
 
-import static dev.quorate.harness.page.TracePage.escaped;
-
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.harness.page.TracePage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,9 +57,9 @@ final class Layout {
     String page(Path file, Article article) {
         String origin = links.isChapter(file)
                 ? ""
-                : "<p class=\"origin\">A file of the project: " + escaped(links.name(file)) + "</p>\n";
+                : "<p class=\"origin\">A file of the project: " + Escaped.html(links.name(file)) + "</p>\n";
         Map<String, String> parts = Map.of(
-                "title", escaped(article.title()),
+                "title", Escaped.html(article.title()),
                 "root", links.toRoot(file),
                 "article", origin + article.html(),
                 "neighbours", neighbour(file, -1, "prev", "Previous") + neighbour(file, 1, "next", "Next"),
@@ -73,7 +72,7 @@ final class Layout {
         String wayBack = Stream.of(chapter.resolveSibling("README.md"), chapter)
                 .distinct()
                 .map(each -> "<a href=\"../%s\">%s</a>"
-                        .formatted(links.address(chapter, each), escaped(titles.getOrDefault(each, ""))))
+                        .formatted(links.address(chapter, each), Escaped.html(titles.getOrDefault(each, ""))))
                 .collect(Collectors.joining(" › "));
         return page.replace("<header>", "<header>\n<p class=\"way-back\">" + wayBack + "</p>");
     }
@@ -86,7 +85,7 @@ final class Layout {
         }
         Path chapter = chapters.get(index);
         return "<a rel=\"%s\" href=\"%s\"><small>%s</small> %s</a>\n"
-                .formatted(relation, links.address(file, chapter), label, escaped(titles.get(chapter)));
+                .formatted(relation, links.address(file, chapter), label, Escaped.html(titles.get(chapter)));
     }
 
     private String contents(Path file, List<Article.Section> sections) {
@@ -97,11 +96,11 @@ final class Layout {
                     .formatted(
                             links.address(file, chapter),
                             isCurrent ? " aria-current=\"page\"" : "",
-                            escaped(title).replaceFirst("^(\\d+)\\. ", "<b>$1</b> ")));
+                            Escaped.html(title).replaceFirst("^(\\d+)\\. ", "<b>$1</b> ")));
             if (isCurrent && !sections.isEmpty() && sections.size() <= MAX_SECTIONS) {
                 html.append(sections.stream()
-                        .map(section ->
-                                "<li><a href=\"#%s\">%s</a></li>".formatted(section.id(), escaped(section.title())))
+                        .map(section -> "<li><a href=\"#%s\">%s</a></li>"
+                                .formatted(section.id(), Escaped.html(section.title())))
                         .collect(Collectors.joining("\n", "<ul>\n", "</ul>")));
             }
             html.append("</li>\n");

@@ -1,9 +1,6 @@
 package dev.quorate.course.site;
 
-import static dev.quorate.harness.page.TracePage.escaped;
-
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import dev.quorate.checker.verdict.Escaped;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -105,22 +102,15 @@ final class Links {
         if (isPlayed(page, file)) {
             String player = name(file).substring("traces/".length()).replace(".txt", ".html");
             players.putIfAbsent(player, new Player(file, page));
-            return encoded(player);
+            return Escaped.url(player);
         }
         include(file);
-        return toRoot(page) + encoded(place(file));
+        return toRoot(page) + Escaped.url(place(file));
     }
 
     /** Includes a file, and returns the HTML of a link to it from the page of another file. */
     String link(Path from, Path to, String words) {
-        return "<a href=\"%s\">%s</a>".formatted(address(from, to), escaped(words));
-    }
-
-    /** A path as a URL. It has no character that HTML would need to escape. */
-    private static String encoded(String path) {
-        return URLEncoder.encode(path, StandardCharsets.UTF_8)
-                .replace("+", "%20")
-                .replace("%2F", "/");
+        return "<a href=\"%s\">%s</a>".formatted(address(from, to), Escaped.html(words));
     }
 
     /** The address of the site's folder as seen from the page of a file, such as {@code ../../}. */

@@ -1,9 +1,8 @@
 package dev.quorate.course.site;
 
-import static dev.quorate.harness.page.TracePage.escaped;
-
+import dev.quorate.checker.model.TextFile;
+import dev.quorate.checker.verdict.Escaped;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +56,7 @@ final class Markdown {
     Markdown(Path file, Links links) throws IOException {
         this.file = file;
         this.links = links;
-        document = parse(Files.readString(file));
+        document = parse(TextFile.read(file));
     }
 
     /** Parses a page. A line break in a paragraph becomes a space, because it may divide a term. */
@@ -125,7 +124,7 @@ final class Markdown {
 
     private void show(Image image) {
         if (links.isChapter(file) && image.getDestination().endsWith(RECORDING)) {
-            replace(image.getParent(), PLAYER.formatted(escaped(text(image)), "living.html"));
+            replace(image.getParent(), PLAYER.formatted(Escaped.html(text(image)), "living.html"));
         } else {
             address(image.getDestination()).ifPresent(image::setDestination);
         }
@@ -154,7 +153,7 @@ final class Markdown {
                 && children(paragraph).size() == 1
                 && destination.endsWith(".txt")
                 && links.isPlayed(file, file.resolveSibling(destination).normalize())) {
-            replace(paragraph, PLAYER.formatted(escaped(text(link)), address.get()));
+            replace(paragraph, PLAYER.formatted(Escaped.html(text(link)), address.get()));
         } else {
             link.setDestination(address.get());
         }

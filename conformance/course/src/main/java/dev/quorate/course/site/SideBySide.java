@@ -1,9 +1,8 @@
 package dev.quorate.course.site;
 
-import static dev.quorate.harness.page.TracePage.escaped;
-
+import dev.quorate.checker.model.TextFile;
+import dev.quorate.checker.verdict.Escaped;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,12 +82,12 @@ final class SideBySide {
         List<String> texts = new ArrayList<>();
         List<String> sources = new ArrayList<>();
         for (Path file : comparison.files()) {
-            texts.add(Files.readString(file));
+            texts.add(TextFile.read(file));
             sources.add(links.link(page, file, file.getFileName().toString()));
         }
         List<Row> rows = rows(texts.subList(0, texts.size() - 1), withoutJavadocTags(texts.getLast()));
         String title = comparison.title();
-        StringBuilder html = new StringBuilder("<h1>" + escaped(title) + "</h1>\n");
+        StringBuilder html = new StringBuilder("<h1>" + Escaped.html(title) + "</h1>\n");
         html.append("<p>The files: %s. See also %s and %s.</p>\n"
                 .formatted(
                         String.join(", ", sources),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.harness.page.Sources;
 import dev.quorate.harness.page.TracePage;
 import dev.quorate.suite.cli.Run;
@@ -91,8 +92,7 @@ class CourseTest {
                 new Course().files(home, new TracePage(new Sources(Optional.empty(), home)), Assertions::fail);
 
         assertTrue(files.containsKey("source/specs/" + name + ".html"));
-        String link =
-                "source/specs/a%22%3E%3Cb%3E%26%231%25%2B%20%C3%A9.tla.html\">" + TracePage.escaped(name) + "</a>";
+        String link = "source/specs/a%22%3E%3Cb%3E%26%231%25%2B%20%C3%A9.tla.html\">" + Escaped.html(name) + "</a>";
         for (String page : List.of("index.html", "source/specs.html")) {
             String html = new String(files.get(page), StandardCharsets.UTF_8);
             assertTrue(html.contains(link), html);

@@ -1,6 +1,7 @@
 package dev.quorate.judge.cli;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.judge.exercise.Exercise;
 import dev.quorate.judge.exercise.ExerciseStage;
@@ -56,7 +57,7 @@ final class ExerciseCommand implements Callable<Integer> {
             throw new BadInputException("--watch has no effect with --new");
         } else if (isNew) {
             exercise.write().forEach(file -> console.line("%s", file));
-            console.line("Edit %s. Then run: quorate exercise %s", exercise.submission(), folder);
+            console.line("Edit %s. Then run: quorate exercise %s", exercise.submission(), Escaped.shell(folder));
             return Status.OK.exitStatus();
         }
         // If the file is missing from the start, judge() says what to do.

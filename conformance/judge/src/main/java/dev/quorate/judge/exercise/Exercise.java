@@ -1,6 +1,7 @@
 package dev.quorate.judge.exercise;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.search.StepLimit;
 import java.io.ByteArrayOutputStream;
@@ -83,8 +84,8 @@ public record Exercise(Path folder) {
      */
     Constructor<? extends StudentNode> compile() {
         if (!Files.isRegularFile(submission())) {
-            throw new BadInputException(
-                    submission() + ": there is no such file; to begin, run `quorate exercise --new " + folder + "`");
+            throw new BadInputException(submission() + ": there is no such file; to begin, run `quorate exercise --new "
+                    + Escaped.shell(folder) + "`");
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.judge.exercise.Variant.Mistake;
 import dev.quorate.suite.cli.Quorate;
 import dev.quorate.suite.cli.Run;
@@ -91,8 +91,8 @@ class ExerciseTest {
     private static void awaitText(Process process, Path log, String text) {
         Await.within(
                 Duration.ofMinutes(5),
-                () -> !process.isAlive() || ModelFile.readText(log).contains(text));
-        assertTrue(process.isAlive() && ModelFile.readText(log).contains(text), () -> ModelFile.readText(log));
+                () -> !process.isAlive() || TextFile.read(log).contains(text));
+        assertTrue(process.isAlive() && TextFile.read(log).contains(text), () -> TextFile.read(log));
     }
 
     @Test

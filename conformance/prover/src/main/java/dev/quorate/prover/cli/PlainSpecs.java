@@ -76,7 +76,7 @@ final class PlainSpecs {
     /** The models that a module, a configuration or a folder stands for. A module without constants needs no configuration. */
     List<Model> models(Path given) {
         if (!given.toString().endsWith(".tla") || !Files.isRegularFile(given)) {
-            List<SpecFolder.Configuration> found = SpecFolder.read(List.of(given), false);
+            List<SpecFolder.Configuration> found = SpecFolder.read(List.of(given));
             if (config.isPresent()) {
                 throw new BadInputException("--config: expected a module beside it, found " + given);
             }

@@ -15,6 +15,7 @@ import dev.quorate.suite.cli.ClaimDecider;
 import dev.quorate.suite.cli.Console;
 import dev.quorate.suite.cli.Home;
 import dev.quorate.suite.cli.JsonReport;
+import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,8 +66,14 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         Console console = new Console();
         Results results = new Results();
         json.check();
-        Proofs proofs = proofs();
+        BadInputException.checkRange("--seed", seed, 0, Integer.MAX_VALUE);
+        List<Path> files = home.files(selectors);
+        Proofs proofs = files.isEmpty() ? proofs(home.catalogFor(selectors)) : proofs(files);
         List<Model> models = proofs.models();
+        SpecFolder.embedded(files).forEach((module, what) -> {
+            results.add(ResultOf.unchecked(module, what));
+            console.line("%s: %s", module, Result.notChecked(what));
+        });
         if (Prover.solver().isEmpty()) {
             models.forEach(model -> results.add(notRun(model)));
             json.write("prove", results);
@@ -112,7 +119,7 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
 
     @Override
     public Finding find(Consumer<String> progress) {
-        Proofs proofs = proofs();
+        Proofs proofs = proofs(home.catalog());
         if (Prover.solver().isEmpty()) {
             return new Finding(NO_SOLVER, true);
         }
@@ -138,44 +145,39 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         }
     }
 
-    private Proofs proofs() {
-        BadInputException.checkRange("--seed", seed, 0, Integer.MAX_VALUE);
-        List<Path> files = home.files(selectors);
-        if (!files.isEmpty()) {
-            List<Model> models =
-                    files.stream().flatMap(file -> plain.models(file).stream()).toList();
-            warn(files, models);
-            return new Proofs(
-                    models,
-                    (model, progress) -> Prover.prove(
-                            model,
-                            Project.libraryInThisJvm(model.module(), home.library()),
-                            spec -> plain.theorem(model, spec),
-                            seed,
-                            plain.effort(),
-                            progress));
-        } else if (plain.isGiven()) {
+    private Proofs proofs(List<Path> files) {
+        List<Model> models =
+                files.stream().flatMap(file -> plain.models(file).stream()).toList();
+        warn(files, models);
+        return new Proofs(
+                models,
+                (model, progress) -> Prover.prove(
+                        model,
+                        Project.libraryInThisJvm(model.module(), home.library()),
+                        spec -> plain.theorem(model, spec),
+                        seed,
+                        plain.effort(),
+                        progress));
+    }
+
+    private Proofs proofs(Catalog catalog) {
+        if (plain.isGiven()) {
             throw new BadInputException(
                     "--invariant, --lemma, --implies, --init, --next, --config and --effort are for a file, such as Spec.tla");
         }
-        Catalog catalog = home.catalog();
         return new Proofs(models(catalog), new Prover(catalog, seed)::prove);
     }
 
     /** What {@code check} would say about the same files. */
     private void warn(List<Path> files, List<Model> models) {
         List<String> lines = new ArrayList<>();
-        SpecFolder.below(files).forEach(file -> lines.add(file + " is skipped: it is in a folder below"));
-        SpecFolder.related(files, false)
+        SpecFolder.related(files)
                 .map(SpecFolder.Configuration::file)
                 .filter(file -> models.stream().noneMatch(model -> Catalog.isSame(model.file(), file)))
                 .forEach(file -> lines.add(file + " is skipped: name it to prove what it checks"));
         for (Model model : models) {
             List<Path> library = Project.libraryInThisJvm(model.module(), home.library());
             lines.addAll(new ModuleTexts(model.module(), library).warnings());
-            if (SpecFolder.hasConfiguration(model.module())) {
-                lines.add("the CONFIG in " + model.module() + " is skipped: move it into a .cfg file");
-            }
             ModelFile.unknownConstant(model, library).ifPresent(lines::add);
         }
         Console console = new Console();

@@ -6,8 +6,8 @@ import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Tags;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.source.ModuleTexts;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -110,13 +110,9 @@ record SpecFiles(Path module, Path configuration) {
 
     /** Says what the configuration file needs. */
     private static String missing(Path spec, Path configuration) {
-        String text;
-        try {
-            text = Files.readString(spec);
-        } catch (IOException e) {
-            throw new BadInputException(spec + ": cannot read it: " + e.getMessage(), e);
-        }
-        text = COMMENT.matcher(LINE_COMMENT.matcher(text).replaceAll("")).replaceAll("");
+        String text = COMMENT.matcher(
+                        LINE_COMMENT.matcher(TextFile.readLeniently(spec)).replaceAll(""))
+                .replaceAll("");
         List<String> definitions =
                 DEFINITION.matcher(text).results().map(found -> found.group(1)).toList();
         Stream<String> behaviour = last(definitions, "Spec")

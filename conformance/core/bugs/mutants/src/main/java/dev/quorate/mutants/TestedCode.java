@@ -1,5 +1,6 @@
 package dev.quorate.mutants;
 
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.ModelFile;
@@ -31,7 +32,7 @@ record TestedCode(Path sources, Path module) {
                 .filter(Files::isDirectory)
                 .flatMap(folder -> Catalog.list(folder).stream())
                 .filter(module -> Files.exists(module.resolve(FILE)))
-                .flatMap(module -> ModelFile.readText(module.resolve(FILE))
+                .flatMap(module -> TextFile.read(module.resolve(FILE))
                         .lines()
                         .filter(line -> !line.isBlank() && !line.startsWith("#"))
                         .map(line -> new TestedCode(Path.of(line), home.relativize(module))))

@@ -91,6 +91,12 @@ public record Checks(
                 both.library(), tlc.withProperties(both.properties()), output, engine, threads, isAlone, searcher);
     }
 
+    /** The same checks with a whole search, also if these simulate. */
+    public Checks searching() {
+        TlcOptions whole = new TlcOptions(tlc.jars(), tlc.timeout(), tlc.memory(), tlc.workers());
+        return new Checks(named, whole.withProperties(tlc.properties()), output, engine, threads, isAlone, searcher);
+    }
+
     /** The same checks with another way to run the engine. */
     public Checks by(Function<StepEngine.Task, Answer> other) {
         return new Checks(named, tlc, output, engine, threads, isAlone, other);
@@ -139,6 +145,6 @@ public record Checks(
     }
 
     Path fileOf(Model model, String suffix) {
-        return output.resolve(model.id().replace('/', '-') + suffix);
+        return OutputFiles.of(output, model.id(), suffix);
     }
 }

@@ -1,10 +1,14 @@
 package dev.quorate.checker.check;
 
 import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Status;
+import java.nio.file.Path;
 import java.util.OptionalInt;
 
 /** Demands the verdict and the numbers of states that a model of a catalog expects. */
@@ -28,7 +32,14 @@ public class ExpectedResult implements Criteria {
 
     @Override
     public String repeatCommand(Model model) {
-        return "quorate check " + model.id();
+        return command("check", model);
+    }
+
+    /** A command for a model of a catalog. It names the catalog's home, unless that is Quorate's own. */
+    public static String command(String verb, Model model) {
+        Path home = Catalog.folderOf(model.module()).resolve("../..").normalize();
+        return "quorate " + verb + " " + Escaped.shell(model.id())
+                + (Folders.isOwn(home) ? "" : " --home " + Escaped.shell(home));
     }
 
     @Override

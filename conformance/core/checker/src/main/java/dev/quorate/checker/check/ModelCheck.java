@@ -118,13 +118,12 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         }
         Found found = withNamedProperty(search(model, Long.MAX_VALUE));
         TlcResult result = found.search.result();
-        ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
-        if (result.message().equals(TlcResult.RANDOM)
-                && found.whyTlc.isPresent()
-                && !model.configuration().properties().isEmpty()) {
-            return outcome.withNote(
-                    "If WF or SF has a random action, that draws again. Then TLC may see no fair behaviour, and miss any liveness violation.");
+        boolean hasProperties = !model.configuration().invariants().isEmpty()
+                || !model.configuration().properties().isEmpty();
+        if (result.hasNoStates() && hasProperties) {
+            result = result.lacking("the invariants and properties, because no initial state is within the model");
         }
+        ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
         if (outcome.status() != Status.FAILED
                 || !List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())) {
             return outcome;

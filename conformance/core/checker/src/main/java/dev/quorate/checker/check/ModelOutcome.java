@@ -2,6 +2,7 @@ package dev.quorate.checker.check;
 
 import dev.quorate.checker.engine.EngineError;
 import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Expectation.Extent;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
@@ -33,6 +34,9 @@ public record ModelOutcome(
         Status status,
         Optional<String> byTlc,
         Optional<String> checkedOn) {
+    private static final String ACCEPT =
+            "If that is intended, write this line into the configuration:  \\* @expect undecided";
+
     ModelOutcome(
             Model model,
             TlcResult result,
@@ -49,7 +53,11 @@ public record ModelOutcome(
             case INVALID -> of(model, result, List.of(result.message()), Status.BAD_INPUT);
             case UNDECIDED -> of(model, result, List.of(result.message()), Status.UNDECIDED);
             case ERROR -> of(model, result, List.of(), Status.FAILED);
-            case VERIFIED, TESTED, VIOLATED -> of(model, result, List.of(), Status.OK);
+            case VIOLATED -> of(model, result, List.of(), Status.OK);
+            case VERIFIED, TESTED ->
+                result.details().unchecked().isEmpty() || model.expectation().extent() == Extent.UNDECIDED
+                        ? of(model, result, List.of(), Status.OK)
+                        : of(model, result, List.of(ACCEPT), Status.UNDECIDED);
         };
     }
 
@@ -129,9 +137,14 @@ public record ModelOutcome(
         List<String> found = new ArrayList<>();
         if (!result.property().equals(expected.violates())) {
             found.add("expected " + words(expected.violates()) + ", found " + words(result.property()));
+        } else if (expected.extent() == Extent.UNDECIDED) {
+            if (result.details().unchecked().isEmpty()) {
+                found.add("expected undecided, but nothing is left unchecked");
+            }
+            compare("expected %,d distinct states, found %,d", expected.distinct(), result.distinct(), found);
         } else if (result.verdict() == Verdict.TESTED) {
             // The numbers of a sample depend on the version of TLC.
-            if (!expected.isTested()) {
+            if (expected.extent() != Extent.TESTED) {
                 found.add("expected verified, but it is only tested");
             }
         } else {

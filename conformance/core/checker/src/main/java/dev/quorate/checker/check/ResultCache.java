@@ -95,7 +95,10 @@ public final class ResultCache {
         return read(file, key).map(found -> outcome(model, found)).orElseGet(() -> {
             ModelOutcome outcome = check.get();
             // If somebody has edited a file during the check, the result may not belong to the key.
-            if (outcome.status() == Status.OK && outcome.result().verdict() != Verdict.TESTED && content.isCurrent()) {
+            if (outcome.status() == Status.OK
+                    && outcome.result().verdict() != Verdict.TESTED
+                    && outcome.result().details().unchecked().isEmpty()
+                    && content.isCurrent()) {
                 write(file, key, node(outcome));
             }
             return outcome;
@@ -107,7 +110,7 @@ public final class ResultCache {
         Expectation expected = model.expectation();
         Model.Configuration read = model.configuration();
         List<?> settings = List.of(
-                expected.violates(),
+                expected.toString(),
                 expected.distinct(),
                 expected.generated(),
                 expected.length(),

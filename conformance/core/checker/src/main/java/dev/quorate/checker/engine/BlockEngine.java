@@ -1,8 +1,8 @@
 package dev.quorate.checker.engine;
 
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.TlcLoader;
 import dev.quorate.checker.value.Value;
 import java.io.Serializable;
@@ -48,7 +48,7 @@ public interface BlockEngine extends AutoCloseable {
             }
             TreeMap<String, String> modules = new TreeMap<>();
             for (Path file : files.all()) {
-                modules.put(file.getFileName().toString(), ModelFile.readModule(file));
+                modules.put(file.getFileName().toString(), TextFile.readLeniently(file));
             }
             modules.put(ModuleFiles.COMMUNITY_SOURCE, ModuleFiles.communitySource(files.communityOperators()));
             return new Source(model.module().getFileName().toString(), modules, model.text());

@@ -8,6 +8,7 @@ import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Expectation.Extent;
 import dev.quorate.checker.model.FaultsFile;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
@@ -15,6 +16,7 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Tags;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.verdict.Status;
@@ -61,31 +63,26 @@ public final class FolderChecks {
     /** The models whose configuration states a result. */
     private final Set<Model> recorded = new HashSet<>();
 
-    /** The folder that each name of a spec stands for. */
-    private final Map<String, Path> folders = new HashMap<>();
+    /** The names of the models. */
+    private final Set<String> taken = new HashSet<>();
 
     private final Map<String, String> skipped = new TreeMap<>();
+    private final Map<Path, String> unchecked = new TreeMap<>();
 
     /**
      * Reads a folder.
      *
      * @param given folders, configuration files and modules
-     * @param recursive whether to check the folders below, too
      * @param recording whether every verdict is accepted, and written into the configuration
      * @param checks how to check a model
      * @param caches opens the results of earlier runs of some checks
      * @throws BadInputException if there is nothing to check, or if a tag is invalid
      */
-    public FolderChecks(
-            List<Path> given,
-            boolean recursive,
-            boolean recording,
-            Checks checks,
-            Function<Checks, ResultCache> caches) {
+    public FolderChecks(List<Path> given, boolean recording, Checks checks, Function<Checks, ResultCache> caches) {
         this.recording = recording;
         named = given.stream().map(Library::absolute).toList();
         Map<Checks, Setting> known = new HashMap<>();
-        List<SpecFolder.Configuration> all = SpecFolder.read(given, recursive);
+        List<SpecFolder.Configuration> all = SpecFolder.read(given);
         for (SpecFolder.Configuration found : all) {
             Project project = Project.around(found.file().getParent());
             Tags tags = Tags.ofPlain(relative(found.file()));
@@ -95,9 +92,13 @@ public final class FolderChecks {
                     && tags.get("depth").isEmpty()
                     && !tags.get("expect").orElse("").startsWith("violates");
             Checks own = (isAlone ? checks.alone() : checks).in(project);
-            Optional<String> skip = found.name().matches(".*_SnapShot_\\d+/[^/]*")
+            if (!ModelFile.hasBehaviours(TextFile.read(found.file()))) {
+                // It has only assumptions, which a simulation would not check.
+                own = own.searching();
+            }
+            Optional<String> skip = found.name().matches(".*\\.toolbox/[^/]*_SnapShot_\\d+/[^/]*")
                     ? Optional.of("it is the Toolbox's record of an earlier run")
-                    : whyNot(found.file(), tags, own);
+                    : whyNot(tags, own);
             if (skip.isPresent()) {
                 skipped.put(
                         given.size() == 1
@@ -109,38 +110,49 @@ public final class FolderChecks {
             }
         }
         Set<Path> selected = all.stream().map(SpecFolder.Configuration::file).collect(Collectors.toSet());
-        SpecFolder.related(given, recursive)
+        SpecFolder.related(given)
                 .filter(other -> !selected.contains(other.file()))
                 .forEach(other -> skipped.put(
                         relative(other.file()).toString(),
                         "it is a model of " + relative(other.module().orElseThrow())));
-        SpecFolder.below(given)
-                .filter(file -> !selected.contains(file))
-                .forEach(file -> skipped.put(relative(file.getParent()) + "/", "its models need --recursive"));
         selected.stream()
-                .filter(file -> recursive || given.stream().anyMatch(Files::isDirectory))
+                .filter(file -> !named.contains(file))
                 .map(file -> file.resolveSibling(FaultsFile.NAME))
                 .filter(Files::exists)
-                .forEach(file -> skipped.put(relative(file).toString(), "its models need --home"));
-        SpecFolder.embedded(given, recursive)
-                .forEach(module -> skipped.put("the CONFIG in " + relative(module), "move it into a .cfg file"));
+                .forEach(file -> unchecked.put(relative(file), "its models, because they need --home"));
+        unchecked.putAll(SpecFolder.embedded(given));
         if (models.isEmpty()) {
             throw new BadInputException(given.get(0) + ": every model "
-                    + (checks.tlc().simulation().isEmpty()
-                            ? "has the tag @skip"
-                            : "expects a violation or has no behaviours")
+                    + (checks.tlc().simulation().isEmpty() ? "has the tag @skip" : "expects a violation")
                     + ", so nothing would be checked");
         } else if (recording) {
             recordEachFileOnce();
         }
+        named.forEach(path -> compareWithLists(path, selected));
+    }
+
+    /** Finds the recorded models that are gone. Recording accepts that, and lists those that are there. */
+    private void compareWithLists(Path path, Set<Path> selected) {
+        for (RecordedModels list : RecordedModels.around(path).toList()) {
+            List<Path> gone = list.vanished(path);
+            if (!recording) {
+                gone.forEach(file -> unchecked.put(
+                        relative(file),
+                        "this model of %s, because it is gone; --record accepts that"
+                                .formatted(relative(list.file()))));
+            } else if (!gone.isEmpty()) {
+                list.update(List.of(), gone);
+            }
+        }
+        if (recording) {
+            RecordedModels.of(path).update(selected, List.of());
+        }
     }
 
     /** A simulation is just right for a model that is skipped as too large. But it may well miss an expected violation. */
-    private static Optional<String> whyNot(Path file, Tags tags, Checks checks) {
+    private static Optional<String> whyNot(Tags tags, Checks checks) {
         if (checks.tlc().simulation().isEmpty()) {
             return tags.get("skip");
-        } else if (!RecordedResult.hasBehaviours(file)) {
-            return Optional.of("it has no behaviours");
         }
         return tags.get("expect")
                 .filter(result -> result.startsWith("violates"))
@@ -172,15 +184,17 @@ public final class FolderChecks {
                 ? name.substring(0, name.lastIndexOf('/'))
                 : Objects.toString(found.file().getParent().getFileName(), "root");
         Path folder = found.file().getParent();
-        if (!folders.computeIfAbsent(spec, first -> folder).equals(folder)) {
-            // With equal names, one model's counterexample would replace the other's.
-            spec = folder.toString().replace('\\', '/').replaceFirst("^/", "");
+        // With equal names, one model's counterexample would replace the other's.
+        while (!taken.add(spec + "/" + file.getFileName())) {
+            spec += "+";
         }
         boolean isRecorded = !recording
                 && tags.hasResult()
                 && setting.checks().tlc().simulation().isEmpty();
         Path module = found.module().orElse(file);
-        Model model = ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.VERIFIED);
+        Extent accepted = tags.get("expect").equals(Optional.of("undecided")) ? Extent.UNDECIDED : Extent.VERIFIED;
+        Model model =
+                ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.of(accepted));
         models.add(model);
         settings.put(model, setting);
         if (isRecorded) {
@@ -226,7 +240,12 @@ public final class FolderChecks {
         return List.copyOf(models);
     }
 
-    /** The configurations and folders that are not checked although the user may expect it, and why. */
+    /** What was asked for, but has no model that could be checked: for each file, what is missing. */
+    public Map<Path, String> unchecked() {
+        return Collections.unmodifiableMap(unchecked);
+    }
+
+    /** The configurations that were not asked for, although the user may expect it, and why. */
     public Map<String, String> skipped() {
         return Collections.unmodifiableMap(skipped);
     }
@@ -275,8 +294,8 @@ public final class FolderChecks {
         if (!recorded.isEmpty() && !recorded.contains(model) && outcome.status() != Status.BAD_INPUT) {
             outcome = outcome.with(model.file() + " has no recorded result; add it with --record");
         }
-        if (RecordedResult.isEmpty(outcome.result())) {
-            return outcome.withNote(RecordedResult.EMPTY);
+        if (outcome.result().hasNoStates()) {
+            return outcome.result().details().unchecked().isEmpty() ? outcome.withNote(RecordedResult.EMPTY) : outcome;
         }
         return ModelFile.unknownConstant(model, checks.library())
                 .map(outcome::withNote)

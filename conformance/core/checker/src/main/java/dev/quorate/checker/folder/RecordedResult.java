@@ -5,25 +5,24 @@ import dev.quorate.checker.check.Criteria;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.model.Expectation;
-import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.model.Expectation.Extent;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Tags;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.IgnoredConjunct;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Status;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,19 +34,10 @@ import java.util.stream.Stream;
 record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) implements Criteria {
     static final String EMPTY = "no initial state is within the model, so only its assumptions were checked";
 
-    static boolean isEmpty(TlcResult result) {
-        return (result.verdict() == Verdict.VERIFIED || result.message().equals(TlcResult.RANDOM))
-                && result.distinct() == 0;
-    }
-
-    static boolean hasBehaviours(Path configuration) {
-        return ModelFile.code(ModelFile.readText(configuration)).matches("(?s).*\\b(SPECIFICATION|INIT)\\b.*");
-    }
-
     @Override
     public ModelOutcome judge(ModelOutcome found, Search search) {
         TlcResult result = found.result();
-        if (isEmpty(result) && checksLog(found.model())) {
+        if (result.hasNoStates() && checksLog(found.model())) {
             // A log whose first line contradicts Init has no behaviour that could violate a property.
             return ModelOutcome.of(
                     found.model(),
@@ -69,11 +59,11 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
     }
 
     private boolean checksLog(Model model) {
-        return hasBehaviours(model.file())
+        return ModelFile.hasBehaviours(model.text())
                 && new ModuleFiles(model.module(), checks.library())
                         .all().stream()
                                 .filter(module -> !module.endsWith("Json.tla"))
-                                .anyMatch(module -> ModelFile.withoutComments(ModelFile.readModule(module))
+                                .anyMatch(module -> ModelFile.withoutComments(TextFile.readLeniently(module))
                                         .contains("JsonDeserialize"));
     }
 
@@ -108,7 +98,9 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
         boolean hasLength = !result.trace().isEmpty() && result.loop().isEmpty() && isShortest(outcome);
         return new Expectation(
                 result.property(),
-                result.verdict() == Verdict.TESTED,
+                !result.details().unchecked().isEmpty()
+                        ? Extent.UNDECIDED
+                        : result.verdict() == Verdict.TESTED ? Extent.TESTED : Extent.VERIFIED,
                 isComplete ? OptionalLong.of(result.distinct()) : OptionalLong.empty(),
                 isComplete ? OptionalLong.of(result.generated()) : OptionalLong.empty(),
                 hasLength ? OptionalLong.of(result.trace().size()) : OptionalLong.empty(),
@@ -129,19 +121,14 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
 
     @Override
     public String repeatCommand(Model model) {
-        List<String> words = new ArrayList<>(
-                List.of("quorate", "check", Folders.relative(model.file()).toString()));
-        checks.named()
-                .forEach(entry -> Collections.addAll(
-                        words, "--library", Folders.relative(entry).toString()));
+        List<String> words = new ArrayList<>(List.of("quorate check", Escaped.shell(model.file())));
+        checks.named().forEach(entry -> words.add("--library " + Escaped.shell(entry)));
         if (!checks.tlc().jars().isEmpty()) {
-            Collections.addAll(words, "--tla2tools", Library.join(checks.tlc().jars().stream()));
+            words.add("--tla2tools " + Escaped.shell(Library.join(checks.tlc().jars().stream())));
         }
-        checks.tlc().properties().forEach((name, value) -> words.add("-D" + name + "=" + value));
-        return words.stream()
-                        .map(word -> word.matches("[\\w./:=,+@-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-                        .collect(Collectors.joining(" "))
-                + checks.tlc().simulation().map(walks -> " " + walks).orElse("");
+        checks.tlc().properties().forEach((name, value) -> words.add(Escaped.shell("-D" + name + "=" + value)));
+        checks.tlc().simulation().ifPresent(walks -> words.add(walks.toString()));
+        return String.join(" ", words);
     }
 
     @Override

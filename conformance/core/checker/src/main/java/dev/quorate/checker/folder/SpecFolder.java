@@ -2,18 +2,19 @@ package dev.quorate.checker.folder;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Tags;
+import dev.quorate.checker.model.TextFile;
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,8 @@ public final class SpecFolder {
 
     private static final Pattern EMBEDDED = Pattern.compile("---- *CONFIG \\w+ *----");
 
-    /** How deep to look for models that a check leaves out. Somebody may name a whole home folder. */
-    private static final int LEVELS_BELOW = 5;
+    /** The models of a module may be in its folder, or up to two folders below it. */
+    private static final int DEPTH_OF_MODULE = 3;
 
     private SpecFolder() {}
 
@@ -74,43 +75,46 @@ public final class SpecFolder {
     /**
      * Finds configuration files.
      *
-     * @param given folders, configuration files, and modules, which stand for their configurations
-     * @param recursive whether to look into the folders below, too
+     * @param given folders with those below them, configuration files, and modules, which stand for their configurations
      * @throws BadInputException if one of them has no configuration file
      */
-    public static List<Configuration> read(List<Path> given, boolean recursive) {
+    public static List<Configuration> read(List<Path> given) {
         Map<Path, Configuration> found = new LinkedHashMap<>();
         for (Path path : given) {
-            meantBy(path, recursive).forEach(each -> found.putIfAbsent(each.file(), each));
+            meantBy(path).forEach(each -> found.putIfAbsent(each.file(), each));
         }
         return List.copyOf(found.values());
     }
 
-    /** The configurations beside a module that may be its own. The module's path is absolute. */
+    /** The configurations that may be those of a module. Its path is absolute. */
     public static List<Configuration> of(Path module) {
-        return inFolder(module.getParent(), false).stream()
-                .filter(each -> each.mayBelongTo(module))
-                .toList();
+        return near(module).filter(each -> each.mayBelongTo(module)).toList();
     }
 
-    /** The configurations that are a few folders below these folders, or that may belong to these modules from there. */
-    public static Stream<Path> below(List<Path> given) {
-        return given.stream()
-                .map(Library::absolute)
-                .flatMap(path -> Files.isDirectory(path)
-                        ? below(path, LEVELS_BELOW)
-                        : isModule(path)
-                                ? below(path.getParent(), 2).filter(each -> each.mayBelongTo(path))
-                                : Stream.empty())
-                .map(Configuration::file);
+    private static Stream<Configuration> near(Path module) {
+        return inFolder(module.getParent(), DEPTH_OF_MODULE).stream();
     }
 
-    /** Those of these modules, and of those in these folders, that have a configuration in their text, as the official TLC allows. */
-    static Stream<Path> embedded(List<Path> given, boolean recursive) {
+    /** Whether there is a module in a folder or below it. */
+    public static boolean hasModules(Path folder) {
+        File[] entries = Folders.isOwn(folder) ? null : folder.toFile().listFiles();
+        return Stream.ofNullable(entries)
+                .flatMap(Stream::of)
+                .map(File::toPath)
+                .anyMatch(
+                        file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) ? hasModules(file) : isModule(file));
+    }
+
+    /** The official TLC allows a configuration in the text of a module. Says for each such module what stays unchecked. */
+    public static Map<Path, String> embedded(List<Path> given) {
         return given.stream()
                 .map(Library::absolute)
-                .flatMap(path -> Files.isDirectory(path) ? filesIn(path, recursive).stream() : Stream.of(path))
-                .filter(file -> isModule(file) && hasConfiguration(file));
+                .flatMap(path ->
+                        Files.isDirectory(path) ? Folders.files(path, Integer.MAX_VALUE).stream() : Stream.of(path))
+                .filter(file -> isModule(file) && Files.isRegularFile(file) && Files.isReadable(file))
+                .filter(file -> EMBEDDED.matcher(TextFile.readLeniently(file)).find())
+                .distinct()
+                .collect(Collectors.toMap(Folders::relative, _ -> "its CONFIG; move that into a .cfg file"));
     }
 
     /** The TLA+ Toolbox copies a spec's modules to {@code Spec.toolbox/Model_1} whenever it runs that model. It writes MC itself. */
@@ -126,7 +130,7 @@ public final class SpecFolder {
 
     /** The Toolbox notes the time of each change in a comment. A PlusCal algorithm is in a comment, too. */
     private static List<String> code(Path module) {
-        String text = ModelFile.readModule(module);
+        String text = TextFile.readLeniently(module);
         boolean hasAlgorithm = text.contains("--algorithm") || text.contains("--fair");
         return (hasAlgorithm ? text.replaceAll("\\\\\\*.*", "") : ModelFile.withoutComments(text))
                 .lines()
@@ -135,49 +139,32 @@ public final class SpecFolder {
                 .toList();
     }
 
-    /** Whether a module has a configuration in its own text. */
-    public static boolean hasConfiguration(Path module) {
-        return Files.isRegularFile(module)
-                && Files.isReadable(module)
-                && EMBEDDED.matcher(ModelFile.readModule(module)).find();
-    }
-
     /** The configurations near these modules whose own module names one of them: it may be a copy, or extend it. */
-    public static Stream<Configuration> related(List<Path> given, boolean recursive) {
+    public static Stream<Configuration> related(List<Path> given) {
         return given.stream()
                 .map(Library::absolute)
                 .filter(path -> isModule(path) && !Files.isDirectory(path))
-                .flatMap(path -> Stream.concat(
-                                inFolder(path.getParent(), recursive).stream(), below(path.getParent(), 2))
-                        .filter(each -> !each.mayBelongTo(path) && each.mentions(stem(path))));
+                .flatMap(path -> near(path).filter(each -> !each.mayBelongTo(path) && each.mentions(stem(path))));
     }
 
-    private static Stream<Configuration> below(Path root, int levels) {
-        return list(root).stream()
-                .filter(file -> levels > 0
-                        && Files.isDirectory(file)
-                        && Files.isReadable(file)
-                        && !name(file).startsWith("."))
-                .flatMap(folder -> Stream.concat(inFolder(folder, false).stream(), below(folder, levels - 1)));
-    }
-
-    private static List<Configuration> meantBy(Path given, boolean recursive) {
+    private static List<Configuration> meantBy(Path given) {
         Path path = Library.absolute(given);
         if (!Files.exists(path)) {
             throw new BadInputException(given + ": there is no such file");
         } else if (Files.isDirectory(path)) {
-            List<Configuration> found = inFolder(path, recursive);
+            List<Configuration> found = inFolder(path, Integer.MAX_VALUE);
             if (found.isEmpty()) {
                 throw new BadInputException(
                         given + ": no TLA+ models here; expected modules such as Clock.tla, and for each"
-                                + " model a TLC configuration such as Clock.cfg"
-                                + (recursive ? "" : "; `check --recursive` looks further"));
+                                + " model a TLC configuration such as Clock.cfg");
             }
             return found;
         } else if (name(path).endsWith(".cfg")) {
             return List.of(new Configuration(name(path), path));
+        } else if (!isModule(path)) {
+            throw new BadInputException(given + ": expected a module (.tla), a configuration (.cfg) or a folder");
         }
-        List<Configuration> beside = inFolder(path.getParent(), recursive);
+        List<Configuration> beside = near(path).toList();
         if (beside.stream().noneMatch(each -> each.belongsTo(path))) {
             String others = beside.stream().map(Configuration::name).collect(Collectors.joining(", "));
             throw new BadInputException("%s: this module has no configuration; write %s.cfg beside it%s"
@@ -187,46 +174,17 @@ public final class SpecFolder {
         return beside.stream().filter(each -> each.mayBelongTo(path)).toList();
     }
 
-    private static List<Configuration> inFolder(Path root, boolean recursive) {
-        List<Path> files = filesIn(root, recursive);
+    private static List<Configuration> inFolder(Path root, int depth) {
+        List<Path> files = Folders.files(root, depth);
         Set<Path> withModules =
                 files.stream().filter(SpecFolder::isModule).map(Path::getParent).collect(Collectors.toSet());
         return files.stream()
                 .filter(file -> name(file).matches("(?is).*\\.cfg"))
                 .filter(file ->
                         withModules.contains(file.getParent()) || moduleOf(file).isPresent() || isForTlc(file))
-                .map(file -> new Configuration(root.relativize(file).toString().replace('\\', '/'), file))
+                .map(file -> new Configuration(root.relativize(file).toString().replace(File.separatorChar, '/'), file))
                 .sorted(Comparator.comparing(Configuration::name))
                 .toList();
-    }
-
-    private static List<Path> filesIn(Path root, boolean recursive) {
-        List<Path> found = new ArrayList<>();
-        List<Path> todo = new ArrayList<>(List.of(root));
-        Set<Path> linked = new HashSet<>();
-        while (!todo.isEmpty()) {
-            for (Path file : list(todo.removeLast())) {
-                if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
-                    if (!Files.isSymbolicLink(file) || leadsElsewhere(file, linked)) {
-                        todo.add(file);
-                    }
-                } else {
-                    found.add(file);
-                }
-            }
-        }
-
-        return found;
-    }
-
-    /** Whether a link is new, and does not lead back up. Otherwise it would only repeat models, perhaps for ever. */
-    private static boolean leadsElsewhere(Path link, Set<Path> earlier) {
-        try {
-            return !link.getParent().toRealPath().startsWith(link.toRealPath())
-                    && earlier.add(link.getParent().toRealPath().resolve(link.getFileName()));
-        } catch (IOException e) {
-            throw new BadInputException(link + ": cannot follow this link", e);
-        }
     }
 
     /** Other programs have files such as {@code setup.cfg}, too. */
@@ -245,7 +203,7 @@ public final class SpecFolder {
      * The module whose name fits, or else the only one. A folder without modules uses those of the folder above. If a name
      * above fits better than those beside it, nobody can know which is meant.
      */
-    private static Optional<Path> moduleOf(Path configuration) {
+    static Optional<Path> moduleOf(Path configuration) {
         List<Path> beside = modulesIn(configuration.getParent());
         Optional<Path> above = byName(
                 configuration, modulesIn(configuration.resolveSibling("..").normalize()));
@@ -260,7 +218,7 @@ public final class SpecFolder {
 
     private static List<Path> modulesIn(Path folder) {
         return Files.isReadable(folder)
-                ? list(folder).stream().filter(SpecFolder::isModule).toList()
+                ? Catalog.list(folder).stream().filter(SpecFolder::isModule).toList()
                 : List.of();
     }
 
@@ -290,13 +248,5 @@ public final class SpecFolder {
 
     private static String name(Path file) {
         return file.getFileName().toString();
-    }
-
-    private static List<Path> list(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.sorted().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(folder + ": cannot list the folder", e);
-        }
     }
 }

@@ -3,8 +3,8 @@ package dev.quorate.checker.isolated;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TlcLoader;
@@ -28,19 +28,7 @@ public final class Specs {
      * @throws RuntimeException if TLC rejects them
      */
     public static Tool read(Model model, List<Path> library) {
-        if (model.configuration().derived().isEmpty()) {
-            return read(model.module(), model.file(), library);
-        }
-        try {
-            Path file = Files.createTempFile("quorate-", ".cfg");
-            try {
-                return read(model.module(), Files.writeString(file, model.text()), library);
-            } finally {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("no temporary file for the configuration of " + model, e);
-        }
+        return read(model.module(), model.file(), model.text(), library);
     }
 
     /**
@@ -52,7 +40,11 @@ public final class Specs {
      * @throws RuntimeException if TLC rejects them
      */
     public static Tool read(Path root, Path file, List<Path> library) {
-        ConfigurationSyntax.check(file, ModelFile.readModule(file));
+        return read(root, file, TextFile.read(file), library);
+    }
+
+    private static Tool read(Path root, Path file, String text, List<Path> library) {
+        ConfigurationSyntax.check(file, text);
         // Keep TLC from printing. The engine reports the results itself.
         ToolIO.setMode(ToolIO.TOOL);
         ToolIO.reset();
@@ -68,7 +60,13 @@ public final class Specs {
         try {
             Path copies = Files.createTempDirectory("quorate-modules-");
             try {
-                Path model = new ModuleTexts(root, library).write(copies, file);
+                Path model = new ModuleTexts(root, library)
+                        .write(
+                                copies,
+                                Files.writeString(
+                                        copies.resolve(String.valueOf(file.getFileName())
+                                                .replaceFirst("(\\.cfg)?$", ".cfg")),
+                                        text));
                 String configuration = model.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
                 return new FastTool(files.rootName(), configuration, new SpecResolver(copies, files));
             } finally {

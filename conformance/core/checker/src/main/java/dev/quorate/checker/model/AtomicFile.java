@@ -14,10 +14,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Iterator;
+import java.util.Random;
 import java.util.stream.Stream;
 
 /** Writes a file under another name, and then renames it. So nobody sees a file that is half written. */
 public final class AtomicFile {
+    /** With a random part, so that it is the name of no file of the user, nor of another process. */
+    private static final String PARTIAL = ".%08x.partial".formatted(new Random().nextInt());
+
     private AtomicFile() {}
 
     /** Writes a file, and creates its folder. If this fails, the file does not exist or keeps its old content. */
@@ -71,7 +75,7 @@ public final class AtomicFile {
 
     /** Where to write the content of a file, until {@link #commit}. */
     public static Path partial(Path file) {
-        return file.resolveSibling(file.getFileName() + ".partial");
+        return file.resolveSibling(file.getFileName() + PARTIAL);
     }
 
     /** Replaces a file by its {@link #partial} content. */

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * All specs and models in a folder. A spec is {@code FOLDER/MODULE.tla}; its models are
  * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}. Modules that only models need may be in
- * that folder, too. The configurations of trace specs and of walks, such as {@code TraceRaft.cfg} and
- * {@code WalkRaftComplete.cfg}, are not models.
+ * that folder, too. The configuration of a trace spec is not a model, nor is one with the tag {@code @skip}.
  *
  * @param root the folder that contains the folders of the specs
  * @param models all models, sorted by spec, size and name
@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  */
 public record Catalog(Path root, List<Model> models, List<Path> added) {
     private static final String MODELS = "models";
+    private static final Pattern SKIP = Pattern.compile("(?m)^\\\\\\* *@skip\\b");
+    private static final Pattern PROPERTY = Pattern.compile("\\b(INVARIANT|PROPERT|POSTCONDITION)");
 
     /** Models that need no library. */
     public Catalog(Path root, List<Model> models) {
@@ -101,7 +103,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                 if (isRead || !isForeign(file, library)) {
                     refuseUnread(root, file, library);
                 }
-            } else if (depth > 0 && name.equals(Project.FILE)) {
+            } else if (depth > 0 && Project.FILES.contains(name)) {
                 throw new BadInputException(
                         file + " would not be read; these specs share one library, so move it above their folders");
             } else if (depth <= 2 && name.matches("faults\\.ya?ml") && !(hasModels && name.equals(FaultsFile.NAME))) {
@@ -109,7 +111,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             } else if (!(hasModels && name.endsWith(".cfg"))
                     && name.matches("(?i).*\\.cfg")
                     && !Files.isSymbolicLink(file)
-                    && ModelFile.readModule(file).contains("@expect")) {
+                    && asksForCheck(file)) {
                 throw new BadInputException(file + " would not be checked; a model is a file FOLDER/models/NAME.cfg");
             }
         }
@@ -124,11 +126,24 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
     }
 
     private static boolean isModel(Path file) {
-        String name = file.getFileName().toString();
-        return name.endsWith(".cfg")
-                && !isSecondName(file)
-                && (!name.matches("Trace.*|Walk.*Complete.cfg")
-                        || ModelFile.readText(file).matches("(?s).*@(expect|module).*"));
+        return file.toString().endsWith(".cfg") && !isSecondName(file) && asksForCheck(file);
+    }
+
+    /** The contents of a configuration decide this, not its name. That of a trace spec needs a log, and has no properties. */
+    private static boolean asksForCheck(Path file) {
+        String text = TextFile.readLeniently(file);
+        if (SKIP.matcher(text).find()) {
+            return false;
+        } else if (text.contains("@expect")
+                || text.contains("@module")
+                || PROPERTY.matcher(ModelFile.code(text)).find()) {
+            return true;
+        }
+        return ModelFile.hasBehaviours(text)
+                && modulesAround(file).entrySet().stream()
+                        .filter(module -> file.getFileName().toString().startsWith(module.getKey()))
+                        .noneMatch(module -> ModelFile.code(TextFile.readLeniently(module.getValue()))
+                                .matches("(?s).*\\bTraceLog\\b.*"));
     }
 
     /** Editors look for a configuration with the name of its module. A link gives that name to a model beside it. */
@@ -167,7 +182,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                             ? modules.put(file.getFileName(), file)
                             : modules.get(file.getFileName());
                     if (other != null
-                            && !ModelFile.readModule(file).equals(ModelFile.readModule(other))
+                            && !TextFile.readLeniently(file).equals(TextFile.readLeniently(other))
                             && matters.test(file)) {
                         throw new BadInputException(
                                 "two modules have the same name, and TLC would take one for the other: " + other

@@ -1,6 +1,7 @@
 package dev.quorate.checker.model;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -8,7 +9,7 @@ import java.util.OptionalLong;
  * The expected result of a model. Any other result fails the check, including a smaller number of states.
  *
  * @param violates the property that must be violated; empty if no property may be
- * @param isTested whether the search is known to be only a sample
+ * @param extent how much the search is known to cover, if nothing is violated
  * @param distinct the exact number of distinct states
  * @param generated the exact number of generated states, including duplicates
  * @param length the exact number of states of the shortest counterexample
@@ -18,26 +19,35 @@ import java.util.OptionalLong;
  */
 public record Expectation(
         Optional<String> violates,
-        boolean isTested,
+        Extent extent,
         OptionalLong distinct,
         OptionalLong generated,
         OptionalLong length,
         OptionalLong depth,
         List<String> unreached) {
     /** No violation, with any number of states. */
-    public static final Expectation VERIFIED = new Expectation(
-            Optional.empty(),
-            false,
-            OptionalLong.empty(),
-            OptionalLong.empty(),
-            OptionalLong.empty(),
-            OptionalLong.empty(),
-            List.of());
+    public static final Expectation VERIFIED = of(Extent.VERIFIED);
 
     private static final long QUICK_STATES = 32_000;
 
+    /** The words after {@code @expect}, for a search without a violation. */
+    public enum Extent {
+        /** Everything was checked. */
+        VERIFIED,
+        /** The search is only a sample. */
+        TESTED,
+        /** The search ends, but cannot check something that the model asks for. */
+        UNDECIDED
+    }
+
     public Expectation {
         unreached = List.copyOf(unreached);
+    }
+
+    /** No violation, with any number of states. */
+    public static Expectation of(Extent extent) {
+        OptionalLong any = OptionalLong.empty();
+        return new Expectation(Optional.empty(), extent, any, any, any, any, List.of());
     }
 
     /** Whether so few states are expected that starting TLC takes longer than the search. */
@@ -47,6 +57,7 @@ public record Expectation(
 
     @Override
     public String toString() {
-        return violates.map(property -> "violates " + property).orElse(isTested ? "tested" : "verified");
+        return violates.map(property -> "violates " + property)
+                .orElse(extent.name().toLowerCase(Locale.ROOT));
     }
 }

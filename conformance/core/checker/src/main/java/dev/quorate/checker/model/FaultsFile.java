@@ -104,7 +104,7 @@ public final class FaultsFile {
 
     /** The constants keep their order. TLC sorts model values by it, and so it decides which counterexample comes first. */
     private Map<String, String> sections(Model sound) {
-        Map<String, String> sections = ModelFile.sections(file, ModelFile.readText(sound.file()));
+        Map<String, String> sections = ModelFile.sections(file, TextFile.read(sound.file()));
         Map<String, String> constants = ModelFile.assignments(sections.getOrDefault(CONSTANT, ""));
         for (String name : entry.path("without").asText().split("\\s+", -1)) {
             if (!name.isEmpty() && constants.remove(name) == null && sections.remove(name) == null) {

@@ -63,7 +63,7 @@ public record Model(
 
     /** The configuration as plain TLC reads it. */
     public String text() {
-        return configuration.derived().orElseGet(() -> ModelFile.readText(file));
+        return configuration.derived().orElseGet(() -> TextFile.read(file));
     }
 
     /** TLC names a property of another module by its location. Returns the name under PROPERTY instead. */

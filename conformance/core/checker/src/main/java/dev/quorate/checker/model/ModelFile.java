@@ -2,11 +2,7 @@ package dev.quorate.checker.model;
 
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,7 +71,7 @@ public final class ModelFile {
     }
 
     static Model read(Path file, Function<Path, ModuleFiles> modules) {
-        return new ModelFile(file, false).model(readText(file), modules);
+        return new ModelFile(file, false).model(TextFile.read(file), modules);
     }
 
     /** Reads the configuration that an entry of a {@link FaultsFile} stands for. */
@@ -123,7 +119,7 @@ public final class ModelFile {
      */
     public static Model readPlain(Path file, String spec, Path module, Expectation expectation) {
         ModelFile reader = new ModelFile(file, true);
-        reader.readSections(readText(file));
+        reader.readSections(TextFile.read(file));
         return new Model(
                 spec,
                 file.getFileName().toString().replaceFirst("\\.cfg$", ""),
@@ -180,25 +176,9 @@ public final class ModelFile {
                 .collect(Collectors.joining());
     }
 
-    public static String readText(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (CharacterCodingException e) {
-            throw new BadInputException(file + ": this file is not in UTF-8; convert it", e);
-        } catch (NoSuchFileException e) {
-            throw new BadInputException(file + ": there is no such file", e);
-        } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read the file: " + e, e);
-        }
-    }
-
-    /** Reads a module. Old ones have comments in other encodings than UTF-8, which TLC accepts. */
-    public static String readModule(Path file) {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read the file: " + e, e);
-        }
+    /** Whether a configuration names behaviours to search. Without them, TLC checks only the assumptions. */
+    public static boolean hasBehaviours(String configuration) {
+        return code(configuration).matches("(?s).*\\b(SPECIFICATION|INIT)\\b.*");
     }
 
     /** Replaces comments and strings by spaces. Everything else keeps its place. */
@@ -264,7 +244,7 @@ public final class ModelFile {
      * @throws BadInputException if anything but a keyword follows that name, or if only a newer TLC knows a keyword
      */
     public static Optional<String> alias(Path file) {
-        String code = withoutStrings(withoutComments(readText(file)));
+        String code = withoutStrings(withoutComments(TextFile.read(file)));
         Matcher newer = NEWER.matcher(code);
         if (newer.find()) {
             throw wrongAt(file, code, newer, newer.group() + " needs a newer TLC; choose it with --tla2tools");

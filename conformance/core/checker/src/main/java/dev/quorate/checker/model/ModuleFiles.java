@@ -353,7 +353,7 @@ public final class ModuleFiles {
     }
 
     private static Text textOf(Path file) {
-        String whole = ModelFile.readModule(file);
+        String whole = TextFile.readLeniently(file);
         return TEXTS.compute(
                 file.getFileName(),
                 (name, known) -> known != null && known.whole.equals(whole) ? known : Text.of(whole));

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * @param properties the properties of the JVM in which TLC runs
  */
 public record Project(List<Path> library, Map<String, String> properties) {
-    static final String FILE = "quorate.yaml";
+    static final List<String> FILES = List.of("quorate.yaml", "quorate.yml");
     private static final List<String> KEYS = List.of("library", "properties");
 
     /**
@@ -57,15 +57,20 @@ public record Project(List<Path> library, Map<String, String> properties) {
      */
     public static Project around(Path folder) {
         return fileAround(folder)
-                .map(file -> read(trusted(file, folder, "Put your own " + FILE + " beside the specs; it may be empty")))
+                .map(file -> read(trusted(file, folder, "Put your own quorate.yaml beside the specs; it may be empty")))
                 .orElse(new Project(List.of(), Map.of()));
     }
 
     /** The file that {@link #around} reads. */
     public static Optional<Path> fileAround(Path folder) {
         for (Path at = real(folder); at != null; at = at.getParent()) {
-            if (Files.exists(at.resolve(FILE), LinkOption.NOFOLLOW_LINKS)) {
-                return Optional.of(at.resolve(FILE));
+            List<Path> found = FILES.stream()
+                    .map(at::resolve)
+                    .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
+                    .toList();
+            expect(found.size() < 2, at + " has both " + String.join(" and ", FILES) + "; keep one");
+            if (!found.isEmpty()) {
+                return Optional.of(found.getFirst());
             } else if (Files.exists(at.resolve(".git"))) {
                 break;
             }
@@ -74,7 +79,7 @@ public record Project(List<Path> library, Map<String, String> properties) {
     }
 
     /** A folder must have the same settings, however somebody gets there. */
-    private static Path real(Path folder) {
+    static Path real(Path folder) {
         try {
             return folder.toRealPath();
         } catch (IOException e) {
@@ -102,15 +107,10 @@ public record Project(List<Path> library, Map<String, String> properties) {
     private static Project read(Path file) {
         JsonNode root = Mappers.yaml(file);
         expect(root.isObject() || isAbsent(root), file + ": expected the keys library and properties");
-        root.fieldNames().forEachRemaining(key -> {
-            expect(
-                    !key.endsWith(".cfg"),
-                    file + ": results are now recorded in the configurations; delete this file, and run the check"
-                            + " with --record");
-            expect(
-                    KEYS.contains(key),
-                    file + ": unknown key " + key + "; expected library or properties" + Similar.to(key, KEYS));
-        });
+        root.fieldNames()
+                .forEachRemaining(key -> expect(
+                        KEYS.contains(key),
+                        file + ": unknown key " + key + "; expected library or properties" + Similar.to(key, KEYS)));
         return new Project(library(file, root.path("library")), properties(file, root.path("properties")));
     }
 

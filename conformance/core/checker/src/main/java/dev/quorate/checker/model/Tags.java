@@ -1,11 +1,13 @@
 package dev.quorate.checker.model;
 
+import dev.quorate.checker.model.Expectation.Extent;
 import dev.quorate.checker.model.ModelFile.Comment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,7 +23,8 @@ import java.util.stream.Stream;
  * \* @module MCRaft              the root module, in `models` or in the folder above it
  * \* @spec raft                  the spec; the default is the name of that folder
  * \* @size small                 small (the default), modest, medium or large
- * \* @expect verified            or: violates PROPERTY; or: tested, if the spec draws random values
+ * \* @expect verified            or: violates PROPERTY; or: tested, if the spec draws random values;
+ *                              or: undecided, if the search cannot check all that the model asks for
  * \* @distinct 34582             the exact number of distinct states
  * \* @generated 201977           the exact number of generated states, including duplicates
  * \* @length 7                   the exact number of states of the shortest counterexample
@@ -34,7 +37,7 @@ import java.util.stream.Stream;
  * \* @conform no                 do not check code against this model: it disables steps that the protocol allows
  * \* @unreached message Refusal  the exact list of the code's actions and messages that this model is too small to
  *                              reach; another model must reach them
- * \* @skip It takes an hour.     do not check this model; only in a folder that was written for plain TLC
+ * \* @skip It takes an hour.     do not check this configuration
  * </pre>
  */
 public final class Tags {
@@ -115,12 +118,12 @@ public final class Tags {
      * @throws BadInputException if the file cannot be read, or has a tag twice
      */
     public static Tags ofPlain(Path file) {
-        return new Tags(file.toString(), ModelFile.readText(file), true);
+        return new Tags(file.toString(), TextFile.read(file), true);
     }
 
     /** Writes an expected result into a configuration: in place of the old one, or at the end. Other lines stay. */
     public static void record(Path file, Expectation expected) {
-        String text = ModelFile.readText(file);
+        String text = TextFile.read(file);
         String end = text.contains("\r\n") ? "\r\n" : "\n";
         StringBuilder tags = new StringBuilder("\\* @expect " + expected + end);
         expected.distinct().ifPresent(states -> tags.append("\\* @distinct " + states + end));
@@ -171,12 +174,12 @@ public final class Tags {
      */
     public Expectation expectation() {
         String text = required("expect", "@expect verified");
-        if (!text.matches("verified|tested|violates .+")) {
-            throw wrong("@expect " + text + ": expected `verified`, `tested` or `violates PROPERTY`");
+        if (!text.matches("verified|tested|undecided|violates .+")) {
+            throw wrong("@expect " + text + ": expected `verified`, `tested`, `undecided` or `violates PROPERTY`");
         }
         return new Expectation(
                 text.startsWith("violates ") ? Optional.of(text.substring("violates ".length())) : Optional.empty(),
-                text.equals("tested"),
+                text.startsWith("violates ") ? Extent.VERIFIED : Extent.valueOf(text.toUpperCase(Locale.ROOT)),
                 number("distinct"),
                 number("generated"),
                 number("length"),

@@ -50,6 +50,7 @@ public final class TlcOutput {
     public static final int LOG_LINE = 9006;
     public static final int NOT_MERGED = 9007;
     public static final int STEPS = 9008;
+    public static final int UNCHECKED = 9009;
 
     /** Inside a message, the marker of a nested one may follow some text. */
     private static final Pattern START = Pattern.compile("(.*)@!@!@STARTMSG (-?\\d+):(\\d+) @!@!@");
@@ -195,7 +196,7 @@ public final class TlcOutput {
             }
             case COMPUTING_STATES -> hasStarted = true;
             case ErrorReplay.ERROR, ErrorReplay.CALLS, ErrorReplay.STATE -> errors.add(code, text);
-            case NEVER_FIRED, RANDOM, LOG_LINE, NOT_MERGED, STEPS, SIMULATION -> told.put(code, text);
+            case NEVER_FIRED, RANDOM, LOG_LINE, NOT_MERGED, STEPS, UNCHECKED, SIMULATION -> told.put(code, text);
             case FINISHED -> isCompleted |= told.containsKey(SIMULATION);
             case SIMULATION_PROGRESS ->
                 SIMULATED.matcher(text).results().forEach(found -> {
@@ -323,6 +324,11 @@ public final class TlcOutput {
         return told.containsKey(RANDOM) ? result.onlyTested(TlcResult.RANDOM) : result;
     }
 
+    /** Whether TLC has taken a property for liveness, and so has looked only at fair behaviours. */
+    public boolean checksLiveness() {
+        return checksLiveness;
+    }
+
     private Optional<SourceLine> logLine() {
         return Optional.ofNullable(told.get(LOG_LINE))
                 .map(text -> text.split("\n", 3))
@@ -358,7 +364,10 @@ public final class TlcOutput {
                         List.of(),
                         Optional.ofNullable(told.get(NEVER_FIRED))
                                 .filter(any -> verdict == Verdict.VERIFIED)
-                                .map(names -> names.lines().toList())));
+                                .map(names -> names.lines().toList()),
+                        isFound
+                                ? List.of()
+                                : told.getOrDefault(UNCHECKED, "").lines().toList()));
     }
 
     /**

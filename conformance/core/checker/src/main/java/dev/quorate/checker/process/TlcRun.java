@@ -6,6 +6,7 @@ import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.output.TlcOutput;
@@ -16,6 +17,7 @@ import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcPatches;
 import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
 import java.io.BufferedReader;
@@ -44,6 +46,10 @@ import java.util.zip.ZipFile;
  */
 public final class TlcRun {
     private static final String BEHAVIOURS = "behaviours";
+
+    /** A module with a property of the same name, which each fair behaviour violates. */
+    private static final String NEVER = "QuorateNoFairBehaviour";
+
     private static final String TLC_CLASS = "tlc2/TLC.class";
 
     /**
@@ -73,6 +79,9 @@ public final class TlcRun {
 
     /** Whether a simulation writes each behaviour to a file. */
     private boolean savesBehaviours;
+
+    /** Whether the model's properties are replaced by {@link #NEVER}. */
+    private boolean seeksFairBehaviour;
 
     private long livenessAfter = Long.MAX_VALUE;
     private long mostStates = Long.MAX_VALUE;
@@ -201,9 +210,32 @@ public final class TlcRun {
         }
         int status = process.onExit().join().exitValue();
         Duration time = Duration.ofNanos(System.nanoTime() - start);
-        return timedOut.get()
+        TlcResult result = timedOut.get()
                 ? output.stopped(whyStopped(), time)
                 : output.result(model, modules, options, status, time);
+        boolean holds = List.of(Verdict.VERIFIED, Verdict.TESTED).contains(result.verdict());
+        boolean isWholeCheck = options.simulation().isEmpty() && mostStates == Long.MAX_VALUE && !seeksFairBehaviour;
+        return holds && isWholeCheck && output.checksLiveness() ? withFairBehaviour(result) : result;
+    }
+
+    /** Without a fair behaviour, all liveness holds. TLC does not say whether there is one, so a second search looks for it. */
+    private TlcResult withFairBehaviour(TlcResult result) throws IOException {
+        TlcRun second = new TlcRun(model, library, options).checkingLiveness(1_000, Long.MAX_VALUE);
+        second.seeksFairBehaviour = true;
+        progress.accept("looking for a fair behaviour");
+        try (Workspace workspace = new Workspace()) {
+            TlcResult found = second.run(workspace, "-");
+            if (found.verdict() == Verdict.VIOLATED) {
+                return result;
+            }
+            return found.exitStatus() == 0
+                    ? result.lacking(TlcResult.NO_FAIR_BEHAVIOUR)
+                    : TlcResult.undecided(
+                            "TLC has found no violation, but cannot tell whether any behaviour is fair: "
+                                    + found.message(),
+                            result.distinct(),
+                            result.time());
+        }
     }
 
     private String whyStopped() {
@@ -245,10 +277,17 @@ public final class TlcRun {
         command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
         command.add(workers.isPresent() ? Integer.toString(workers.getAsInt()) : "auto");
         ConfigurationSyntax.check(model.file(), model.text());
-        Path configuration = model.configuration().derived().isPresent()
-                ? Files.writeString(folder.resolve(model.name() + ".cfg"), model.text())
-                : model.file();
+        String root = model.module().getFileName().toString().replaceFirst("\\.tla$", "");
+        String text = seeksFairBehaviour
+                ? ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "ALIAS", "", "PROPERTY", NEVER))
+                : model.text();
+        Path configuration = Files.writeString(folder.resolve(model.name() + ".cfg"), text);
         Path copies = Files.createDirectory(folder.resolve(TlcProcess.COPIES));
+        if (seeksFairBehaviour) {
+            Files.writeString(
+                    copies.resolve(NEVER + ".tla"),
+                    "---- MODULE %1$s ----\nEXTENDS %2$s\n%1$s == []<>FALSE\n====\n".formatted(NEVER, root));
+        }
         Path completed = modules.write(copies, configuration);
         command.addAll(List.of("-config", completed.toAbsolutePath().toString()));
         // Without these, TLC chooses a random polynomial and random states, and the counterexample to a liveness
@@ -267,7 +306,7 @@ public final class TlcRun {
             // Nobody recovers from a checkpoint, and TLC writes that of its graph while the workers use it.
             command.addAll(List.of("-checkpoint", "0"));
         }
-        command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));
+        command.add(seeksFairBehaviour ? NEVER : root);
         return command;
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.SourceLine;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ public final class ModuleText {
     private static final Pattern BEHAVIOR = Pattern.compile("\\bVARIABLES?\\b|\\bInit\\s*(==|≜)");
     private static final Pattern PLACE = Pattern.compile("\\s*(?:at )?line (\\d+), col(?:umn)? \\d+");
     private static final Pattern ASSUME = Pattern.compile("\\bASSUM(?:E|PTION)\\b(?:\\s+(\\w+)\\s*==)?");
-    private static final char INVALID = '\uFFFD';
     private static final String UNREADABLE = "\nIf it needs a newer translator, choose that with --tla2tools."
             + " To check the translation alone, remove the dashes before the word algorithm or fair.";
 
@@ -64,7 +64,7 @@ public final class ModuleText {
 
     /** The modules in a file, one after the other. */
     static List<ModuleText> in(Path file) {
-        String all = ModelFile.readModule(file).replace("\r\n", "\n").replace('\r', '\n');
+        String all = TextFile.readLeniently(file).replace("\r\n", "\n").replace('\r', '\n');
         List<ModuleText> modules = new ArrayList<>();
         Matcher header = HEADER.matcher(all);
         boolean hasMore = header.find();
@@ -86,9 +86,9 @@ public final class ModuleText {
 
     /** All invalid bytes are read as the same character, so different strings would be equal. Comments may have them. */
     private static void requireUtf8(Path file, String all, int start, int end) {
-        int invalid = all.indexOf(INVALID, start) < 0
+        int invalid = all.indexOf(TextFile.INVALID, start) < 0
                 ? -1
-                : ModelFile.withoutComments(all.substring(start, end)).indexOf(INVALID);
+                : ModelFile.withoutComments(all.substring(start, end)).indexOf(TextFile.INVALID);
         if (invalid >= 0) {
             long line = all.substring(0, start + invalid + 1).lines().count();
             throw new BadInputException("%s:%d: this line is not in UTF-8; convert the file".formatted(file, line));

@@ -3,6 +3,8 @@ package dev.quorate.checker.source;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
+import dev.quorate.checker.model.TextFile;
+import dev.quorate.checker.verdict.Escaped;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +155,7 @@ public final class ModuleTexts {
                     %s. Translate it again, with  java -cp tla2tools.jar pcal.trans -nocfg %s
                     or delete the lines between BEGIN TRANSLATION and END TRANSLATION; Quorate then translates it in memory.
                     If it needs an option such as -wf, add the comment  PlusCal options (-wf)
-                    If you have edited the translation on purpose, begin it with  \\* BEGIN TRANSLATION %s""".formatted(what, module.file.getFileName(), PlusCal.UNCHECKED));
+                    If you have edited the translation on purpose, begin it with  \\* BEGIN TRANSLATION %s""".formatted(what, Escaped.shell(module.file), PlusCal.UNCHECKED));
         } else {
             warnings.add("warning: " + what);
         }
@@ -259,7 +261,7 @@ public final class ModuleTexts {
             return configuration;
         }
         // The translator would have added this line.
-        String model = ModelFile.readText(configuration);
+        String model = TextFile.read(configuration);
         return ModelFile.code(model).contains(UNDEFINED)
                 ? configuration
                 : Files.writeString(

@@ -39,6 +39,10 @@ public record TlcResult(
     /** Why a spec with {@code RandomSubset} or the like is only tested. */
     public static final String RANDOM = "the spec draws random values, so these states are only a sample";
 
+    /** Why liveness is not checked if the model has no fair behaviour: each such property would hold. */
+    public static final String NO_FAIR_BEHAVIOUR =
+            "liveness, because no behaviour of the model is fair. A CONSTRAINT cuts them all off, or a WF or SF cannot be met";
+
     /** TLC's exit status for an invalid configuration. */
     private static final int CONFIGURATION_ERROR = 151;
 
@@ -72,9 +76,14 @@ public record TlcResult(
      * @param actions the name of the step to each state of the trace, as far as they are known. One more closes a loop.
      * @param printed the lines that the spec has printed, and TLC's warnings, in order
      * @param neverFired the actions that took part in no step of a whole search; empty if that is not known
+     * @param unchecked what the model asks for, but the search has not checked; one line each
      */
     public record Details(
-            List<SourceLine> places, List<String> actions, List<String> printed, Optional<List<String>> neverFired) {
+            List<SourceLine> places,
+            List<String> actions,
+            List<String> printed,
+            Optional<List<String>> neverFired,
+            List<String> unchecked) {
         /** The name of a step whose action is not known. */
         public static final String UNKNOWN = "?";
 
@@ -82,6 +91,7 @@ public record TlcResult(
             places = List.copyOf(places);
             actions = List.copyOf(actions);
             printed = List.copyOf(printed);
+            unchecked = List.copyOf(unchecked);
         }
     }
 
@@ -108,7 +118,7 @@ public record TlcResult(
                 time,
                 trace,
                 loop,
-                new Details(List.of(), List.of(), List.of(), Optional.empty()));
+                new Details(List.of(), List.of(), List.of(), Optional.empty(), List.of()));
     }
 
     /** The result of a search by the engine that has come to its end, in the terms of TLC. */
@@ -156,17 +166,32 @@ public record TlcResult(
 
     /** The same result with another trace, and the names of its steps. */
     public TlcResult withTrace(List<Map<String, Value>> states, List<String> actions) {
-        return with(states, new Details(details.places, actions, details.printed, details.neverFired));
+        return with(
+                states, new Details(details.places, actions, details.printed, details.neverFired, details.unchecked));
     }
 
     /** The same result with other printed lines. */
     public TlcResult withPrinted(List<String> lines) {
-        return with(trace, new Details(details.places, details.actions, lines, details.neverFired));
+        return with(trace, new Details(details.places, details.actions, lines, details.neverFired, details.unchecked));
     }
 
     /** The same result with the actions that took part in no step. */
     public TlcResult withNeverFired(List<String> actions) {
-        return with(trace, new Details(details.places, details.actions, details.printed, Optional.of(actions)));
+        return with(
+                trace,
+                new Details(details.places, details.actions, details.printed, Optional.of(actions), details.unchecked));
+    }
+
+    /** The same result, which leaves this unchecked. */
+    public TlcResult lacking(String unchecked) {
+        return with(
+                trace,
+                new Details(details.places, details.actions, details.printed, details.neverFired, List.of(unchecked)));
+    }
+
+    /** Whether a complete search has found no state at all. It has then checked only the assumptions. */
+    public boolean hasNoStates() {
+        return (verdict == Verdict.VERIFIED || message.equals(RANDOM)) && distinct == 0;
     }
 
     /** Whether there is a trace with values. The states of one that did not fit into memory are empty. */

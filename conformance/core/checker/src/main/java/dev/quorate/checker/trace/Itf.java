@@ -3,11 +3,10 @@ package dev.quorate.checker.trace;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.value.ItfValueReader;
 import dev.quorate.checker.value.MismatchException;
 import dev.quorate.checker.value.Value;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,11 +36,7 @@ public final class Itf {
      * @throws BadInputException if the file is not a valid trace
      */
     public static Trace read(Path file) {
-        try {
-            return parse(Files.readString(file), file.toString());
-        } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read the file: " + e);
-        }
+        return parse(TextFile.read(file), file.toString());
     }
 
     /** Writes a trace to a file. If this fails, the file does not exist or keeps its old content. */

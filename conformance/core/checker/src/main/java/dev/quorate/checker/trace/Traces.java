@@ -1,14 +1,15 @@
 package dev.quorate.checker.trace;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.TextFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The committed traces. Each spec has its own folder.
@@ -64,16 +65,25 @@ public record Traces(Path root) {
         } else if (!Files.isDirectory(path)) {
             throw new BadInputException(path + ": there is no such trace");
         }
-        try (Stream<Path> below = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-            List<Path> files = below.filter(file -> file.toString().endsWith(SUFFIX))
-                    .sorted()
-                    .toList();
-            if (files.isEmpty()) {
-                throw new BadInputException(path + ": there are no traces here (*" + SUFFIX + ")");
-            }
-            return files;
+        List<Path> files = Folders.files(path, Integer.MAX_VALUE).stream()
+                .filter(Traces::isTrace)
+                .toList();
+        if (files.isEmpty()) {
+            throw new BadInputException(path + ": there are no traces here (*" + SUFFIX + ")");
+        }
+        return files;
+    }
+
+    /** A trace with another name is known by its beginning. Logs, scenarios and reports may lie beside it. */
+    private static boolean isTrace(Path file) {
+        if (file.toString().endsWith(SUFFIX) || !Files.isRegularFile(file)) {
+            return file.toString().endsWith(SUFFIX);
+        }
+        try (InputStream start = Files.newInputStream(file)) {
+            return new String(start.readNBytes(64), StandardCharsets.ISO_8859_1)
+                    .matches("(?s)\\W*\\{\\s*\"(#meta|vars|states)\".*");
         } catch (IOException e) {
-            throw new UncheckedIOException(path + ": cannot list the folder: " + e.getMessage(), e);
+            throw TextFile.unreadable(file, e);
         }
     }
 }

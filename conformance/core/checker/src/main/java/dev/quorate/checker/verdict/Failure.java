@@ -201,10 +201,7 @@ public final class Failure {
      * @param command the command that shows the file
      */
     public Failure trace(Path file, String command) {
-        Path here = Path.of("").toAbsolutePath();
-        Path absolute = file.toAbsolutePath().normalize();
-        String path = (absolute.startsWith(here) ? here.relativize(absolute) : absolute).toString();
-        return trace(command + " " + (path.contains(" ") ? '"' + path + '"' : path));
+        return trace(command + " " + Escaped.shell(file));
     }
 
     /** Adds the place in a trace or log, which is never broken into lines. */

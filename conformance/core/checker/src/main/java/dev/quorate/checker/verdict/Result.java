@@ -73,6 +73,11 @@ public record Result(
         return new Result(kind, group, name, status, seconds, counts, more, problems);
     }
 
+    /** Says in one line that something was asked for and not checked. */
+    public static String notChecked(String what) {
+        return "not checked: " + what;
+    }
+
     /** The result of a check with two parts: the worse status, and the sums of the counts. */
     public Result and(Result other) {
         Map<String, Long> sums = new TreeMap<>(counts);

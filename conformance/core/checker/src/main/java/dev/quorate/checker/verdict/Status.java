@@ -4,7 +4,7 @@ package dev.quorate.checker.verdict;
 public enum Status {
     /** Everything is as expected. */
     OK(0),
-    /** Time or memory ran out. This never counts as passed. */
+    /** Something was asked for and not checked, for example because time ran out. This never counts as passed. */
     UNDECIDED(3),
     /** The engine has found something else than TLC. This is a bug in Quorate, so there is no verdict. */
     ENGINE_ERROR(3),

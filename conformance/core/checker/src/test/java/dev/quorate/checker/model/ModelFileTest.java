@@ -1,6 +1,7 @@
 package dev.quorate.checker.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -77,5 +78,11 @@ class ModelFileTest {
                 specs.resolve("clock/Clock.tla"),
                 Expectation.VERIFIED);
         assertEquals(Map.of(), plain.configuration().constants());
+    }
+
+    @Test
+    void aKeywordInsideTheNameOfAConstantNamesNoBehaviours() {
+        assertFalse(ModelFile.hasBehaviours("CONSTANT INITIAL_BALANCE = 0"));
+        assertTrue(ModelFile.hasBehaviours("INIT Init NEXT Next"));
     }
 }

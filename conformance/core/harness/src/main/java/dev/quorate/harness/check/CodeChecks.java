@@ -204,7 +204,7 @@ public record CodeChecks(Checks checks, Traces traces) {
     }
 
     private static String story(Model model, Divergence divergence, Optional<Path> trace) {
-        Failure failure = divergence.failure().repeat("quorate conform " + model.id());
+        Failure failure = divergence.failure().repeat(ExpectedResult.command("conform", model));
         // Only the code of a protocol can replay a trace.
         String command = Binding.of(model.spec()).isPresent() ? "quorate conform" : "quorate show";
         trace.ifPresent(file -> failure.trace(file, command));

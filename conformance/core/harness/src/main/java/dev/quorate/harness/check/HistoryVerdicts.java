@@ -1,23 +1,37 @@
 package dev.quorate.harness.check;
 
 import dev.quorate.checker.verdict.Failure;
+import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.histories.Consistency;
+import dev.quorate.histories.History;
+import dev.quorate.histories.HistoryReport;
 import dev.quorate.histories.ObjectReport;
+import dev.quorate.histories.Outcome;
 import dev.quorate.histories.Verdict;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts the verdict on a history to the status and the failure that all other checks use. */
 public final class HistoryVerdicts {
+    public static final String NO_SUCCESS = Result.notChecked("consistency, because no operation has succeeded");
+
     private HistoryVerdicts() {}
 
-    /** The status for the verdict on a history. */
-    public static Status status(Verdict verdict) {
-        return switch (verdict) {
-            case YES -> Status.OK;
+    /** The status for a history. */
+    public static Status status(HistoryReport report) {
+        return switch (report.verdict()) {
+            case YES -> unchecked(report.history()).isPresent() ? Status.UNDECIDED : Status.OK;
             case NO -> Status.FAILED;
             case UNKNOWN -> Status.UNDECIDED;
         };
+    }
+
+    /** The line for a history in which nothing has succeeded. A service that does nothing would pass it. */
+    public static Optional<String> unchecked(History history) {
+        return history.operations().stream().noneMatch(each -> each.outcome() == Outcome.OK)
+                ? Optional.of(NO_SUCCESS)
+                : Optional.empty();
     }
 
     /** The failure of an object of a history that does not pass the check. */

@@ -106,12 +106,12 @@ public record Simulated(
                     .toString());
         });
         Status status = result.violation().isPresent() ? Status.FAILED : Status.OK;
-        if (status == Status.OK && consistency.isPresent() && !hasHistory) {
-            problems.add("no client has made a request, so there is no history to check; simulate more steps");
-            status = Status.UNDECIDED;
+        if (problems.isEmpty() && consistency.isPresent()) {
+            Optional<String> unchecked = HistoryVerdicts.unchecked(clients.history());
+            unchecked.ifPresent(line -> problems.add(line + "; simulate more steps"));
+            status = unchecked.isPresent() ? Status.UNDECIDED : status;
         }
-        Status ofHistory =
-                report.map(found -> HistoryVerdicts.status(found.verdict())).orElse(Status.OK);
+        Status ofHistory = report.map(HistoryVerdicts::status).orElse(Status.OK);
         return new Simulated(options, result, clients.history(), consistency, report, problems, status.and(ofHistory));
     }
 
@@ -174,7 +174,7 @@ public record Simulated(
         }
         // Ctrl-C must not leave half a log behind.
         AtomicFile.partial(log.get()).toFile().deleteOnExit();
-        try (LogWriter<S, E, M> writer = LogWriter.open(binding, options.nodeIds(), log.get())) {
+        try (LogWriter<S, E, M> writer = LogWriter.ofImmutable(binding, options.nodeIds(), log.get())) {
             return Simulator.simulate(
                     binding, options, Simulator.all(List.of(new LogObserver<>(writer), clients)), progress);
         }

@@ -4,6 +4,7 @@ import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.SpecText;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.value.Value;
 import dev.quorate.harness.binding.Binding;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ final class TraceSpec {
                 .orElseThrow(() -> new BadInputException("cannot find %s.cfg, which a log of \"%s\" needs; looked in %s"
                         .formatted(name, binding.spec(), library)));
         Path module = file.resolveSibling(name + ".tla");
-        String configuration = ModelFile.withValues(ModelFile.readText(file), constants);
+        String configuration = ModelFile.withValues(TextFile.read(file), constants);
         if (PROPERTIES.matcher(ModelFile.code(configuration)).find()) {
             throw new BadInputException(
                     file

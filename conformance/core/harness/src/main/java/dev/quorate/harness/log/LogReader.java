@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.value.ItfValueReader;
 import dev.quorate.checker.value.MismatchException;
 import dev.quorate.core.NodeId;
@@ -11,7 +12,6 @@ import dev.quorate.harness.binding.Binding;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class LogReader implements LogSource {
     private LogReader(Path file, boolean typed) throws IOException {
         this.file = file;
         torn = isTorn(file);
-        lines = Files.newBufferedReader(file);
+        lines = TextFile.open(file);
         try {
             nextLine = lines.readLine();
             JsonNode first = readLine();
@@ -73,7 +73,7 @@ public final class LogReader implements LogSource {
         try {
             return new LogReader(file, typed);
         } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read the file: " + e, e);
+            throw TextFile.unreadable(file, e);
         }
     }
 
@@ -103,7 +103,7 @@ public final class LogReader implements LogSource {
             seq = after;
             return Optional.of(line);
         } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read the file: " + e, e);
+            throw TextFile.unreadable(file, e);
         }
     }
 
@@ -132,11 +132,7 @@ public final class LogReader implements LogSource {
             return null;
         }
         number++;
-        try {
-            nextLine = lines.readLine();
-        } catch (CharacterCodingException e) {
-            throw wrong("expected text in UTF-8, found invalid bytes");
-        }
+        nextLine = lines.readLine();
         if (nextLine == null && torn) {
             throw wrong("expected a complete line, found the end of the file: the log is incomplete");
         }

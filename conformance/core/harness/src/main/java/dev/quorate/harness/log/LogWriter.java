@@ -14,10 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Writes a log file. Until the writer is closed, the log is in {@code FILE.partial}.
+ * Writes a log file. Until the writer is closed, the log is in {@code FILE.*.partial}.
  *
  * @param <S> the state of one node
  * @param <E> the events at a node
@@ -27,14 +28,14 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
     private final Path file;
     private final Writer out;
     private final LogLines<S, E, M> lines;
-    private final Codec<S> states;
+    private final UnaryOperator<S> copy;
     private final Set<NodeId> started = new HashSet<>();
 
-    private LogWriter(Binding<S, E, M> binding, Path file, Writer out) {
+    private LogWriter(Binding<S, E, M> binding, Path file, Writer out, UnaryOperator<S> copy) {
         this.file = file;
         this.out = out;
         lines = new LogLines<>(binding, 0);
-        states = Codec.ofText(binding.stateType());
+        this.copy = copy;
     }
 
     /**
@@ -43,9 +44,21 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
      * @throws BadInputException if the file cannot be written
      */
     public static <S, E, M> LogWriter<S, E, M> open(Binding<S, E, M> binding, List<NodeId> nodes, Path file) {
+        // Each state is compared with the next one, and the program may change its collections meanwhile.
+        Codec<S> states = Codec.ofText(binding.stateType());
+        return open(binding, nodes, file, state -> states.decode(states.encode(state)));
+    }
+
+    /** The same, but faster, for states that nobody changes, such as those of a {@code Protocol}. */
+    public static <S, E, M> LogWriter<S, E, M> ofImmutable(Binding<S, E, M> binding, List<NodeId> nodes, Path file) {
+        return open(binding, nodes, file, UnaryOperator.identity());
+    }
+
+    private static <S, E, M> LogWriter<S, E, M> open(
+            Binding<S, E, M> binding, List<NodeId> nodes, Path file, UnaryOperator<S> copy) {
         try {
             LogWriter<S, E, M> writer =
-                    new LogWriter<>(binding, file, Files.newBufferedWriter(AtomicFile.partial(file)));
+                    new LogWriter<>(binding, file, Files.newBufferedWriter(AtomicFile.partial(file)), copy);
             writer.write(writer.lines.header(new LogHeader(binding.spec(), nodes, Map.of())));
             return writer;
         } catch (IOException e) {
@@ -58,7 +71,7 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
         started.clear();
         started.addAll(initial.keySet());
         write(lines.init(initial.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, node -> copy(node.getValue())))));
+                .collect(Collectors.toMap(Map.Entry::getKey, node -> copy.apply(node.getValue())))));
     }
 
     /**
@@ -72,12 +85,7 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
         if (!started.contains(node)) {
             throw new IllegalStateException(node + " has an event before its initial state");
         }
-        write(lines.event(node, event, copy(after), sent, clock, Map.of()));
-    }
-
-    /** The next state is compared with this one, and the program may change its collections meanwhile. */
-    private S copy(S state) {
-        return states.decode(states.encode(state));
+        write(lines.event(node, event, copy.apply(after), sent, clock, Map.of()));
     }
 
     @Override

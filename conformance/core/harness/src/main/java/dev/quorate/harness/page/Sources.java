@@ -3,11 +3,10 @@ package dev.quorate.harness.page;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
 import dev.quorate.harness.binding.Binding;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,7 +168,7 @@ public final class Sources {
             return known;
         }
         Map<String, Operator> operators = new HashMap<>();
-        String text = read(module);
+        String text = TextFile.read(module);
         Matcher operator = OPERATOR.matcher(text);
         while (operator.find()) {
             String comment = operator.group(1).replaceAll("(?m)^\\\\\\*", "").replaceAll("\\s+", " ");
@@ -208,9 +207,9 @@ public final class Sources {
     /** The text of a method, without its comment. */
     public static Optional<String> method(Path file, Method method) {
         Matcher declaration = Pattern.compile(BEFORE_METHOD + Pattern.quote(method.getName()) + "\\(")
-                .matcher(read(file));
+                .matcher(TextFile.read(file));
         return declaration.results().findFirst().map(found -> {
-            String text = read(file).substring(found.start());
+            String text = TextFile.read(file).substring(found.start());
             String end = "\n" + found.group(1) + "}";
             return text.substring(0, text.indexOf(end) + end.length()).stripIndent();
         });
@@ -219,7 +218,7 @@ public final class Sources {
     /** The method of an action, with its comment. */
     private static Optional<Source> method(Path file, String action) {
         String name = Character.toLowerCase(action.charAt(0)) + action.substring(1);
-        String text = read(file);
+        String text = TextFile.read(file);
         Matcher method = Pattern.compile("(?m)^    private [^\\n;=]*\\b" + Pattern.quote(name) + "\\(")
                 .matcher(text);
         if (!method.find()) {
@@ -231,13 +230,5 @@ public final class Sources {
         return Optional.of(new Source(
                 file.getFileName().toString(),
                 text.substring(start, end).stripTrailing().stripIndent()));
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(file + ": cannot read the file: " + e.getMessage(), e);
-        }
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.harness.trace.Clients;
 import dev.quorate.harness.trace.Damage;
 import dev.quorate.harness.trace.Replay;
@@ -167,7 +168,7 @@ public final class TracePage {
     private static String page(String title, ObjectNode data, String cores, Optional<String> shared) {
         // Replaced in one pass, so that a trace may contain the name of a part.
         Map<String, String> parts = Map.of(
-                "title", escaped(title),
+                "title", Escaped.html(title),
                 "allowed", shared.isEmpty() ? "'unsafe-inline'" : "'unsafe-inline' 'self' file:",
                 "style",
                         shared.map("<link rel=\"stylesheet\" href=\"%sviewer.css\">"::formatted)
@@ -227,11 +228,6 @@ public final class TracePage {
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a printed trace is JSON", e);
         }
-    }
-
-    /** A text as HTML, also for the value of an attribute in double quotes. */
-    public static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 
     /** The protocols as compressed JavaScript; empty if the module {@code course} is not on the classpath. */

@@ -29,7 +29,7 @@ public record ScenarioFile(String name, List<Line> lines) {
     public static ScenarioFile of(String name, String text) {
         List<Line> lines = new ArrayList<>();
         int number = 0;
-        for (String line : text.replace("\uFEFF", "").lines().toList()) {
+        for (String line : text.lines().toList()) {
             number++;
             if (line.startsWith(OUTPUT) && !lines.isEmpty()) {
                 lines.getLast().recorded().add(line);

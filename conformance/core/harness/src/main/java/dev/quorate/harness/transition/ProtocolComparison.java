@@ -17,8 +17,9 @@ import dev.quorate.checker.verdict.Failure;
 import dev.quorate.harness.binding.Code;
 import dev.quorate.harness.transition.Divergence.Kind;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
-import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,9 +33,6 @@ final class ProtocolComparison {
     private final Code<?, ?, ?> code;
     private final Findings findings;
     private final Long2ObjectOpenHashMap<Execution> executions = new Long2ObjectOpenHashMap<>();
-
-    /** The steps of the spec, also those of events that only ever lead outside the model's bounds. */
-    private final LongOpenHashSet enabled = new LongOpenHashSet();
 
     /** A local step, and the outcome of the code; null if the code failed. */
     private static final class Execution {
@@ -58,18 +56,12 @@ final class ProtocolComparison {
     void compare(SpecSteps spec, Renaming renaming) {
         findings.order = Divergence.GRAVEST_FIRST;
         findings.states = spec.states().size();
-        spec.initial().forEach(this::checkInitial);
-        Set<String> met = spec.steps().stream()
-                .filter(Step::isWithin)
-                .map(step -> Events.label(step.event()))
-                .collect(Collectors.toSet());
+        spec.initial().stream()
+                .collect(Collectors.groupingBy(NodeState::node, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(this::checkInitial);
         for (Step step : spec.steps()) {
-            long key = Events.key(step.before(), step.event());
-            enabled.add(key);
-            // A type of event that only leads outside the bounds is not compared. It is reported as never reached.
-            if (met.contains(Events.label(step.event()))) {
-                check(step, executions.computeIfAbsent(key, unknown -> executeFirst(step)));
-            }
+            check(step, executions.computeIfAbsent(Events.key(step.before(), step.event()), _ -> executeFirst(step)));
         }
         List<Execution> all = List.copyOf(executions.values());
         checkRenamed(all, renaming.others());
@@ -77,11 +69,19 @@ final class ProtocolComparison {
         spec.sideEffects().forEach(this::addSideEffect);
         findings.severalOutcomes =
                 all.stream().filter(each -> each.matched && each.missed).count();
-        findings.uncovered = code.uncovered(findings.byEvent.keySet());
+        findings.uncovered = code.uncovered(spec.steps().stream()
+                .filter(Step::isWithin)
+                .map(step -> Events.label(step.event()))
+                .collect(Collectors.toSet()));
     }
 
-    private void checkInitial(NodeState start) {
-        List<String> differences = Outcomes.initially(code, start.node(), start.state(), "the spec");
+    /** The code of a node must start in one of the states that the spec allows. */
+    private void checkInitial(List<NodeState> allowed) {
+        NodeState start = allowed.getFirst();
+        List<String> differences = allowed.stream()
+                .map(each -> Outcomes.initially(code, each.node(), each.state(), "the spec"))
+                .min(Comparator.comparingInt(List::size))
+                .orElseThrow();
         if (!differences.isEmpty()) {
             findings.add(
                     Kind.INITIAL,
@@ -181,7 +181,7 @@ final class ProtocolComparison {
     }
 
     private void checkDisabled(Value state, Value event, long from) {
-        if (!enabled.contains(Events.key(state, event))) {
+        if (!executions.containsKey(Events.key(state, event))) {
             findings.disabled++;
             Code.Outcome does = execute(state, event);
             // An event that the code's types rule out, such as a message to oneself, cannot happen.

@@ -1,6 +1,7 @@
 package dev.quorate.harness.walk;
 
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ public record RulesLink(Path configuration, List<Path> library) {
     public WalkSpec.Answer follow(Trace trace) {
         Map<String, Value> constants = new HashMap<>(trace.header().constants());
         constants.put("Length", Value.of(trace.states().size()));
-        String text = ModelFile.withValues(ModelFile.readText(configuration), constants);
+        String text = ModelFile.withValues(TextFile.read(configuration), constants);
         return new WalkSpec.Job(configuration.getFileName().toString().replace(".cfg", ""), text, library, trace)
                 .runIn("LinkCheck");
     }

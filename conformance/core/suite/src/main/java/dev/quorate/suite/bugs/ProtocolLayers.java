@@ -283,7 +283,7 @@ public final class ProtocolLayers {
         Options options = new BugSimulation(simulation.words(), LOGGED_STEPS, Optional.of(1L)).options(LOGGED_STEPS);
         try {
             Path file = Files.createTempFile("quorate-", ".ndjson");
-            try (LogWriter<S, E, M> log = LogWriter.open(buggy, options.nodeIds(), file)) {
+            try (LogWriter<S, E, M> log = LogWriter.ofImmutable(buggy, options.nodeIds(), file)) {
                 Simulator.simulate(
                         unwatched(buggy.world(options.constants())), options, new LogObserver<>(log), line -> {});
             }

@@ -8,7 +8,9 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.check.CodeChecks;
+import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -27,12 +29,12 @@ import picocli.CommandLine.Spec;
         description = "Compare a spec with its properties, in every state of a bounded model.",
         footer = {
             "",
-            "`quorate check DIR` checks all TLC configurations in a folder of your own",
-            "specs, `quorate check SPEC.tla ...` those of some modules, and",
-            "`quorate check FILE.cfg ...` single ones. Exit status: 0 if all results are as",
-            "recorded, or if nothing is recorded and no property is violated; 1 otherwise,",
-            "also for an error in evaluating a spec; 2 bad input, such as a spec that does",
-            "not parse; 3 undecided, because time or memory ran out."
+            "A name means your module, configuration or folder, with or without .tla, and",
+            "otherwise one of Quorate's own specs. A folder includes the folders below it.",
+            "Without a name, the current folder is checked if it has specs.",
+            "Exit status: 0 if all results are as recorded, or if nothing is recorded and no",
+            "property is violated; 1 otherwise, also for an error in evaluating a spec; 2 bad",
+            "input; 3 undecided: something that was asked for has not been checked."
         })
 final class CheckCommand implements Callable<Integer>, ClaimDecider {
     @Mixin
@@ -66,12 +68,14 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
         report.check();
         distributor.check(command);
         folder.checkOptions(command);
-        if (!inputs.files().isEmpty()) {
+        List<Path> files = inputs.files();
+        if (!files.isEmpty()) {
             UnusedOptions.refuse(command, "on a folder of specs", "--size", "--write-traces");
-            return distributor.with(inputs.output(), folder.isFresh(), () -> folder.check(inputs, report, distributor));
+            return distributor.with(
+                    inputs.output(), folder.isFresh(), () -> folder.check(files, inputs, report, distributor));
         }
         folder.checkNotGiven(distributor.isGiven());
-        Catalog catalog = inputs.catalog();
+        Catalog catalog = inputs.namedCatalog();
         if (writeTraces) {
             UnusedOptions.refuse(
                     command, "with --write-traces", "--engine", "--json", "--output", "--report", "--shard");
@@ -88,6 +92,7 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
                 inputs.output(),
                 folder.isFresh(),
                 () -> new ModelTasks(models, distributor.noted(checks::check), console)
+                        .adding(ResultOf::checked)
                         .run(distributor.isGiven() ? 1 : ParallelTasks.CORES));
         inputs.json().write("check", results);
         report.write(results, List.of(), Inputs.home(), inputs, console);

@@ -54,7 +54,13 @@ final class ConformCommand implements Callable<Integer> {
         inputs.json().check();
         List<String> names = inputs.selectors();
         List<Path> paths = names.stream().map(Path::of).toList();
-        if (names.size() > 1 && isName(names.get(0)) && !isName(names.get(1))) {
+        if (!inputs.run().home().isGiven()) {
+            names.stream()
+                    .limit(1)
+                    .filter(name -> !Files.isDirectory(Path.of(name)))
+                    .forEach(Home::refuseUsersSpec);
+        }
+        if (names.size() > 1 && isSpecOfLogs(names.get(0), names.get(1))) {
             UnusedOptions.refuse(command, "with logs", "--size", "--output", "--workers", "--engine", "--shard");
             UnusedOptions.refuse(
                     command,
@@ -68,12 +74,22 @@ final class ConformCommand implements Callable<Integer> {
         return models();
     }
 
-    /** Whether an argument names a spec or a model, and not a file. A spec goes before a folder of the same name. */
+    /** Whether an argument names a spec or a model. A file goes first, and so does a folder unless there is a --home. */
     private boolean isName(String argument) {
         return Files.exists(Path.of(argument))
-                ? Files.isDirectory(Path.of(argument))
-                        && inputs.catalog().specs().contains(argument)
+                ? Files.isDirectory(Path.of(argument)) && inputs.run().home().isGiven() && isSpec(argument)
                 : argument.matches("[\\w-]+(/[\\w-]+)?");
+    }
+
+    /** The logs of a spec may well lie in a folder with its name. */
+    private boolean isSpecOfLogs(String first, String second) {
+        return !isName(second)
+                && (isName(first)
+                        || (isSpec(first) && Files.isRegularFile(Path.of(second)) && !second.endsWith(Traces.SUFFIX)));
+    }
+
+    private boolean isSpec(String argument) {
+        return inputs.catalog().specs().contains(argument);
     }
 
     private int traces(List<Path> paths) {
@@ -91,7 +107,7 @@ final class ConformCommand implements Callable<Integer> {
     }
 
     private int models() {
-        Catalog catalog = inputs.catalog();
+        Catalog catalog = inputs.namedCatalog();
         List<Model> selected = inputs.modelsWithBindings(catalog);
         List<Model> models = selected.stream().filter(CodeChecks::canConform).toList();
         inputs.selectors().forEach(name -> requireCode(catalog.select(List.of(name), inputs.size())));

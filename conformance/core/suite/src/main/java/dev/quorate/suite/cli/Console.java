@@ -1,6 +1,7 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.checker.model.Progress;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.suite.report.TextReport;
 import java.io.PrintStream;
@@ -10,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * Prints results and progress. On a terminal, progress is a single line that is overwritten. Elsewhere, it appears at
- * most every 15 seconds.
+ * most every 15 seconds. All text is {@linkplain Escaped#visible escaped}, because much of it comes from files.
  */
 public final class Console {
     private static final long PLAIN_INTERVAL_NANOS = 15_000_000_000L;
@@ -35,7 +36,7 @@ public final class Console {
     @SuppressWarnings("AnnotateFormatMethod")
     public synchronized void line(String format, Object... arguments) {
         clear();
-        out.println(arguments.length == 0 ? format : String.format(Locale.ROOT, format, arguments));
+        out.println(Escaped.visible(arguments.length == 0 ? format : String.format(Locale.ROOT, format, arguments)));
     }
 
     /** Prints a line without formatting it. */
@@ -45,7 +46,7 @@ public final class Console {
 
     /** Prints a result, with its name in a column of this width. */
     public synchronized void print(Result result, int width) {
-        TextReport.lines(result, width).forEach(this::text);
+        TextReport.lines(result, width).forEach(row -> text(Escaped.line(row)));
     }
 
     /** The width of a column for the names of these things. */
@@ -57,21 +58,22 @@ public final class Console {
         if (text.contains(Progress.NOTE)) {
             text("  " + text);
         } else if (TERMINAL) {
-            out.print(CLEAR + text);
+            out.print(CLEAR + Escaped.line(text));
             out.flush();
             progressShown = true;
         } else if (System.nanoTime() - lastPlain > PLAIN_INTERVAL_NANOS) {
-            out.println("  " + text);
+            out.println("  " + Escaped.line(text));
             lastPlain = System.nanoTime();
         }
     }
 
-    /** Removes a progress line, so that an error message does not follow it. */
-    static void clearProgress() {
+    /** Prints a message to standard error, in place of a progress line. */
+    public static void error(String message) {
         if (TERMINAL) {
             System.out.print(CLEAR);
             System.out.flush();
         }
+        System.err.println(Escaped.visible(message));
     }
 
     private void clear() {

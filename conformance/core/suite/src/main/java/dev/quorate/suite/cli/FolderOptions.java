@@ -8,7 +8,7 @@ import dev.quorate.checker.folder.FolderChecks;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Result;
-import dev.quorate.checker.verdict.Status;
+import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -19,12 +19,14 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code quorate check DIR}, which checks specs that were written for plain TLC. */
 final class FolderOptions {
-    @Option(names = "--recursive", description = "Also check the folders below.")
-    private boolean recursive;
+    /** A folder always includes those below it. */
+    @Option(names = "--recursive", hidden = true)
+    boolean recursive;
 
     @Option(
             names = "--record",
-            description = "Write each result into its configuration, as comments. Later runs must find the same.")
+            description =
+                    "Write each result into its configuration, as comments, and list the models in quorate.models. Later runs must find the same.")
     private boolean record;
 
     @Option(names = "--fresh", description = "Check all models again, even if nothing has changed since the last time.")
@@ -33,8 +35,9 @@ final class FolderOptions {
     @Option(
             names = "--tlc-exit",
             hidden = true,
-            description = "Exit with the highest status that TLC has for any of the models: 0 verified, 10 assumption,"
-                    + " 11 deadlock, 12 safety, 13 liveness, 14 Assert, 75 or more other errors.")
+            description =
+                    "Exit with the highest status that TLC has for any of the models: 0 verified, 10 assumption,"
+                            + " 11 deadlock, 12 safety, 13 liveness, 14 Assert, 75 or more other errors; but 1 or 3 if TLC would miss that a check has failed or is undecided.")
     private boolean tlcExit;
 
     @Option(
@@ -86,21 +89,20 @@ final class FolderOptions {
 
     /** Reports these options if there is no folder. Quorate's own models state their results in comments. */
     void checkNotGiven(boolean hasCheckpoints) {
-        if (recursive || record || (fresh && !hasCheckpoints) || tlcExit || simulate || acceptsView) {
+        if (record || (fresh && !hasCheckpoints) || tlcExit || simulate || acceptsView) {
             throw new BadInputException(
-                    (tlcExit ? "--tlc-exit needs" : "--recursive, --record, --fresh, --simulate and --accept-view need")
+                    (tlcExit ? "--tlc-exit needs" : "--record, --fresh, --simulate and --accept-view need")
                             + " a folder of specs, such as  quorate check --record specs");
         }
     }
 
     /** Checks a folder, prints the results, and returns the exit status. */
-    int check(Inputs inputs, ReportOption report, Distributor distributor) {
+    int check(List<Path> files, Inputs inputs, ReportOption report, Distributor distributor) {
         if (simulate && distributor.isGiven()) {
             throw new BadInputException("--simulate runs on one machine; give each machine another --seed");
-        } else if (recursive) {
-            report.check(Integer.MAX_VALUE);
-            inputs.checkOwnFolder(Integer.MAX_VALUE);
         }
+        report.check(Integer.MAX_VALUE);
+        inputs.checkOwnFolder(Integer.MAX_VALUE);
         Console console = new Console();
         Checks given = distributor.in(inputs.checks(inputs.run().home().library(), added(inputs.tlc())));
         // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
@@ -110,12 +112,16 @@ final class FolderOptions {
         boolean isCacheUsed =
                 !fresh && !simulate && !tlcExit && !distributor.isGiven() && checks.engine() == Engine.STEPS;
         Path cached = inputs.output().resolve("checked");
-        FolderChecks specs = new FolderChecks(
-                inputs.files(), recursive, record, checks, own -> new ResultCache(cached, isCacheUsed, own));
+        FolderChecks specs = new FolderChecks(files, record, checks, own -> new ResultCache(cached, isCacheUsed, own));
         Results results = new ModelTasks(
                         inputs.shard().of(specs.models(), console), distributor.noted(specs::check), console)
                 .adding(specs::facts)
+                .adding(ResultOf::checked)
                 .run(isShared || distributor.isGiven() ? 1 : ParallelTasks.CORES);
+        specs.unchecked().forEach((file, what) -> {
+            results.add(ResultOf.unchecked(file, what));
+            console.line("%s: %s", file, Result.notChecked(what));
+        });
         specs.skipped().forEach((name, why) -> console.line("%s is skipped: %s", name, why));
         specs.skipped().forEach(results::skip);
         if (record) {
@@ -124,18 +130,6 @@ final class FolderOptions {
         inputs.json().write("check", results, Map.of("skipped", specs.skipped()));
         report.write(results, List.of(), Path.of(""), inputs, console);
         console.line("check: %s, %.1f s", results.asExpected("models"), results.seconds());
-        return tlcExit
-                ? results.list().stream()
-                        .mapToInt(FolderOptions::tlcExitStatus)
-                        .max()
-                        .orElse(0)
-                : results.status().exitStatus();
-    }
-
-    /** TLC has no status for a time limit. */
-    private static int tlcExitStatus(Result result) {
-        return result.status() == Status.UNDECIDED || result.status() == Status.ENGINE_ERROR
-                ? result.status().exitStatus()
-                : Integer.parseInt(result.fact("tlcExitStatus"));
+        return tlcExit ? results.tlcExitStatus() : results.status().exitStatus();
     }
 }

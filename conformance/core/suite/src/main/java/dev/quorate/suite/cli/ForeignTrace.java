@@ -4,9 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.harness.log.LogReader;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -21,12 +20,8 @@ final class ForeignTrace {
      * @throws BadInputException if the file cannot be read, or is a log with an invalid line
      */
     static Optional<String> read(Path file) {
-        try {
-            String text = Files.readString(file);
-            return isLog(text, file) || isOfAnotherTool(text) ? Optional.of(text) : Optional.empty();
-        } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read the file: " + e, e);
-        }
+        String text = TextFile.read(file);
+        return isLog(text, file) || isOfAnotherTool(text) ? Optional.of(text) : Optional.empty();
     }
 
     private static boolean isLog(String text, Path file) {

@@ -1,7 +1,7 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.checker.model.Catalog;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class Help {
 
     private static Stream<String> lines(Path module) {
         Path file = module.resolve("commands");
-        return Files.isRegularFile(file) ? ModelFile.readText(file).lines() : Stream.empty();
+        return Files.isRegularFile(file) ? TextFile.read(file).lines() : Stream.empty();
     }
 
     /** The commands of a module and of those below it. */

@@ -2,6 +2,8 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Result.Kind;
 import dev.quorate.checker.verdict.Status;
@@ -19,16 +21,14 @@ import dev.quorate.histories.InvalidHistoryException;
 import dev.quorate.histories.Models;
 import dev.quorate.histories.ObjectModel;
 import dev.quorate.histories.ObjectReport;
-import dev.quorate.histories.Outcome;
 import dev.quorate.histories.SearchLimits;
 import dev.quorate.histories.Verdict;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +91,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "Time limit for one history, such as 90s, 10m or 2h. Default: 60s.")
+            description = "Time limit for reading and checking one history, such as 90s, 10m or 2h. Default: 60s.")
     private String timeout;
 
     @Option(
@@ -189,15 +189,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
                 if (files.size() == 1) {
                     throw e;
                 }
-                result = new Result(
-                        Kind.HISTORY,
-                        "",
-                        file.toString(),
-                        Status.BAD_INPUT,
-                        0,
-                        Map.of(),
-                        Map.of(),
-                        List.of(e.getMessage()));
+                result = unread(file, Status.BAD_INPUT, e.getMessage());
             }
             results.add(result);
             console.print(result, 0);
@@ -207,7 +199,37 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     }
 
     private Result check(Path file, Checker checker) {
-        HistoryReport report = checker.check(HistoryReader.read(file, Optional.ofNullable(format)));
+        Duration limit = checker.limits().time();
+        try {
+            return TimeLimit.within(
+                            Optional.of(limit),
+                            () -> Optional.of(search(file, checker)),
+                            Optional::<HistoryReport>empty)
+                    .map(report -> result(file, report))
+                    .orElseGet(() -> unread(
+                            file,
+                            Status.UNDECIDED,
+                            Result.notChecked("this history, because " + TimeLimit.message(Optional.of(limit)))));
+        } catch (OutOfMemoryError e) {
+            return unread(file, Status.UNDECIDED, Result.notChecked("this history, because memory ran out"));
+        }
+    }
+
+    /** The search gets the time that reading has left. */
+    private HistoryReport search(Path file, Checker checker) {
+        long start = System.nanoTime();
+        History history = HistoryReader.read(file, Optional.ofNullable(format));
+        SearchLimits left = new SearchLimits(
+                checker.limits().time().minusNanos(System.nanoTime() - start),
+                checker.limits().configurations());
+        return new Checker(checker.model(), consistency, left, failedCasCompared, checker.initial()).check(history);
+    }
+
+    private static Result unread(Path file, Status status, String why) {
+        return new Result(Kind.HISTORY, "", file.toString(), status, 0, Map.of(), Map.of(), List.of(why));
+    }
+
+    private Result result(Path file, HistoryReport report) {
         List<String> notes = new ArrayList<>();
         List<ObjectReport> wrong = report.wrong();
         for (ObjectReport object : wrong.subList(0, Math.min(OBJECTS_SHOWN, wrong.size()))) {
@@ -218,10 +240,6 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
         }
         if (wrong.size() > OBJECTS_SHOWN) {
             notes.add("and %,d more objects".formatted(wrong.size() - OBJECTS_SHOWN));
-        }
-        if (report.verdict() == Verdict.YES
-                && report.history().operations().stream().noneMatch(each -> each.outcome() == Outcome.OK)) {
-            notes.add("warning: no operation has succeeded, so this history says little about the service");
         }
         if (html != null) {
             AtomicFile.write(html, HistoryPage.of(report));
@@ -287,26 +305,12 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
         return Models.named(name).orElseThrow();
     }
 
-    private List<Path> files(Path path) {
-        if (!Files.isDirectory(path)) {
-            return List.of(path);
+    private static List<Path> files(Path path) {
+        List<Path> files = Files.isDirectory(path) ? Folders.files(path, Integer.MAX_VALUE) : List.of(path);
+        if (files.isEmpty()) {
+            throw new BadInputException(path + ": this folder contains no files");
         }
-        try (Stream<Path> entries = Files.list(path)) {
-            List<Path> files = new ArrayList<>();
-            for (Path entry : entries.sorted().toList()) {
-                if (Files.isRegularFile(entry)) {
-                    files.add(entry);
-                } else {
-                    console.line("%s is skipped: it is not a file", entry);
-                }
-            }
-            if (files.isEmpty()) {
-                throw new BadInputException(path + ": this folder contains no files");
-            }
-            return Collections.unmodifiableList(files);
-        } catch (IOException e) {
-            throw new BadInputException(path + ": cannot list this folder: " + e.getMessage(), e);
-        }
+        return files;
     }
 
     private static Map<String, Function<Path, Result>> services() {

@@ -1,5 +1,6 @@
 package dev.quorate.suite.cli;
 
+import dev.quorate.checker.folder.SpecFolder;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Library;
@@ -7,8 +8,8 @@ import dev.quorate.checker.trace.Traces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that say where the specs, their libraries, the traces and the claims are. */
@@ -37,19 +38,68 @@ public final class Home {
         return folder().resolve("specs");
     }
 
-    /** The files and folders that some arguments name; none if they name specs of the catalog. */
-    public List<Path> files(List<String> selectors) {
-        Map<Boolean, List<String>> areFiles = selectors.stream()
-                .collect(Collectors.partitioningBy(name -> !isGiven()
-                        && (name.matches(".*\\.(cfg|tla)") || (!name.isEmpty() && Files.isDirectory(Path.of(name))))));
-        if (!areFiles.get(true).isEmpty() && !areFiles.get(false).isEmpty()) {
-            throw new BadInputException(
-                    "%s is a file or a folder, but %s is not. With --home, both name specs of the catalog. The values of an option are separated by commas."
-                            .formatted(
-                                    areFiles.get(true).get(0),
-                                    areFiles.get(false).get(0)));
+    /** The user's files and folders that some arguments name; none if they name specs of the catalog. */
+    public List<Path> files(List<String> names) {
+        if (isGiven()) {
+            return List.of();
+        } else if (names.isEmpty()) {
+            Path here = Path.of(".");
+            return !isOwn(here) && SpecFolder.hasModules(here) ? List.of(here) : List.of();
         }
-        return areFiles.get(true).stream().map(Path::of).toList();
+        List<Path> files =
+                names.stream().flatMap(name -> filesOf(name).stream()).toList();
+        names.stream()
+                .filter(name -> !files.isEmpty() && filesOf(name).isEmpty())
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new BadInputException(
+                            "%s is a file or a folder, but %s is not. With --home, both name specs of the catalog. The values of an option are separated by commas."
+                                    .formatted(files.getFirst(), name));
+                });
+        return files;
+    }
+
+    private static boolean isOwn(Path file) {
+        return Library.absolute(file).startsWith(Library.absolute(Inputs.home()).resolve("specs"));
+    }
+
+    /** The user's files with this name, with or without a suffix. A module and a folder of specs may share it. */
+    static List<Path> filesOf(String name) {
+        Path given = Path.of(name);
+        Optional<Path> completed = Stream.of(".tla", ".cfg")
+                .map(suffix -> Path.of(name + suffix))
+                .filter(Files::exists)
+                .findFirst();
+        if (completed.isPresent()) {
+            return SpecFolder.hasModules(given) ? List.of(completed.get(), given) : List.of(completed.get());
+        }
+        return name.matches(Inputs.SPECS) || (!name.isEmpty() && Files.exists(given)) ? List.of(given) : List.of();
+    }
+
+    /**
+     * The catalog in which these names are looked up. If it is Quorate's own, the output says so.
+     *
+     * @throws BadInputException if a name means a module of the user, or a folder with modules
+     */
+    public Catalog catalogFor(List<String> names) {
+        if (!isGiven()) {
+            names.forEach(Home::refuseUsersSpec);
+            new Console().line("Quorate's own specs: %s", names.isEmpty() ? "all" : String.join(", ", names));
+        }
+        return catalog();
+    }
+
+    /** For a command that cannot check a user's spec, and must not check one of ours in its place. */
+    static void refuseUsersSpec(String name) {
+        filesOf(name).stream()
+                .filter(file -> !isOwn(file))
+                .filter(file -> file.toString().matches(Inputs.SPECS) || SpecFolder.hasModules(file))
+                .findFirst()
+                .ifPresent(file -> {
+                    throw new BadInputException(
+                            "%s means your %s, which this command cannot take; try `quorate check`. For Quorate's own spec, run this in another folder"
+                                    .formatted(name, file));
+                });
     }
 
     public Catalog catalog() {

@@ -155,6 +155,11 @@ public final class Inputs {
         return run.home().catalog();
     }
 
+    /** The catalog in which the command line's names are looked up. */
+    Catalog namedCatalog() {
+        return run.home().catalogFor(selectors());
+    }
+
     /** The folders, configuration files and modules to check. If empty, Quorate's own specs are checked. */
     List<Path> files() {
         return run.home().files(selectors());

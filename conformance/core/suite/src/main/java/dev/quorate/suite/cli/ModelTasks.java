@@ -6,6 +6,7 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,7 +19,7 @@ final class ModelTasks {
     private final List<Model> models;
     private final BiFunction<Model, Consumer<String>, ModelOutcome> check;
     private final Console console;
-    private Function<ModelOutcome, Map<String, Object>> facts = outcome -> Map.of();
+    private final List<Function<ModelOutcome, Map<String, Object>>> facts = new ArrayList<>();
     private final long start = System.nanoTime();
 
     /** The amount of work that is done, estimated from the number of states of each model. */
@@ -32,7 +33,7 @@ final class ModelTasks {
 
     /** Adds more facts to each result. */
     ModelTasks adding(Function<ModelOutcome, Map<String, Object>> more) {
-        facts = more;
+        facts.add(more);
         return this;
     }
 
@@ -53,8 +54,10 @@ final class ModelTasks {
         ModelOutcome outcome = check.apply(model, line -> console.progress(left() + model.id() + ": " + line));
         done.addAndGet(workOf(model));
         Result result = ResultOf.model(outcome);
-        for (Map.Entry<String, Object> fact : facts.apply(outcome).entrySet()) {
-            result = result.with(fact.getKey(), fact.getValue());
+        for (var more : facts) {
+            for (Map.Entry<String, Object> fact : more.apply(outcome).entrySet()) {
+                result = result.with(fact.getKey(), fact.getValue());
+            }
         }
         return result;
     }

@@ -1,10 +1,12 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.suite.puzzles.Puzzle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -25,7 +27,7 @@ final class Puzzles {
         return Stream.of(Path.of(name), folder(home).resolve(name + SUFFIX))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .filter(file -> file.toString().endsWith(SUFFIX) && Puzzle.isPuzzle(file));
+                .filter(file -> file.toString().toLowerCase(Locale.ROOT).endsWith(SUFFIX) && Puzzle.isPuzzle(file));
     }
 
     /** The names of the committed puzzles. */
@@ -65,7 +67,7 @@ final class Puzzles {
             puzzle.hints().forEach(hint -> print("hint", hint, console));
             print("reason", puzzle.reason(), console);
         } else {
-            console.line("%nTo play it in a browser: quorate show --html puzzle.html %s", name);
+            console.line("%nTo play it in a browser: quorate show --html puzzle.html %s", Escaped.shell(name));
         }
     }
 

@@ -4,11 +4,9 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.histories.InvalidHistoryException;
 import java.io.File;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,7 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
             "",
             "Run `quorate COMMAND --help` for the options of a command.",
             "Exit status: 0 as expected; 1 a check failed; 2 bad usage or bad input;",
-            "3 undecided, because time or memory ran out."
+            "3 undecided: something that was asked for has not been checked."
         })
 public final class Quorate {
     private static final List<Class<?>> COMMANDS = List.of(
@@ -39,16 +37,6 @@ public final class Quorate {
             HistoryCommand.class,
             SpreadCommand.class);
 
-    /** Earlier commands, and what has taken their place. */
-    private static final Map<String, String> RENAMED = Map.of(
-            "replay", "conform TRACE...",
-            "validate", "conform SPEC LOG...",
-            "list", "show [SPEC]",
-            "play", "show SCENARIO",
-            "watches", "history --model etcd|zookeeper FILE",
-            "member", "admin",
-            "snapshot", "admin snapshot");
-
     private Quorate() {}
 
     /** Runs a command and ends the JVM with its exit status. */
@@ -60,15 +48,11 @@ public final class Quorate {
 
     /** Runs a command and returns its exit status. */
     public static int run(String... arguments) {
-        if (arguments.length > 0 && RENAMED.containsKey(arguments[0])) {
-            System.err.println("`quorate %s` is now `quorate %s`".formatted(arguments[0], RENAMED.get(arguments[0])));
-            return Status.BAD_INPUT.exitStatus();
-        }
         for (String argument :
                 Stream.of(arguments).takeWhile(each -> !each.equals("--")).toList()) {
             // picocli would print a stack trace.
             if (argument.startsWith("@") && new File(argument.substring(1)).isDirectory()) {
-                System.err.println(argument + ": expected a file with arguments, found a folder");
+                Console.error(argument + ": expected a file with arguments, found a folder");
                 return Status.BAD_INPUT.exitStatus();
             }
         }
@@ -160,19 +144,16 @@ public final class Quorate {
 
     /** Prints one message if the user can fix the problem, and a stack trace only for bugs in Quorate. */
     private static int explain(Exception e, CommandLine command, CommandLine.ParseResult parsed) throws Exception {
-
-        Console.clearProgress();
-        PrintWriter err = command.getErr();
         if (e instanceof BadInputException || e instanceof InvalidHistoryException) {
-            err.println(e.getMessage());
+            Console.error(e.getMessage());
             return Status.BAD_INPUT.exitStatus();
         } else if (e instanceof UncheckedIOException) {
-            err.println(e.getMessage());
+            Console.error(e.getMessage());
             return Status.UNDECIDED.exitStatus();
         }
         if (!isShuttingDown()) {
-            err.println("quorate: internal error; please report it with this stack trace:");
-            e.printStackTrace(err);
+            Console.error("quorate: internal error; please report it with this stack trace:");
+            e.printStackTrace(System.err);
         }
         return Status.UNDECIDED.exitStatus();
     }

@@ -57,7 +57,7 @@ final class ReportOption {
         if (folder != null) {
             console.progress("writing the report");
             Verification run = new Verification(home, versions(inputs), results, results.seconds(), claims);
-            ReportFolder.write(run, inputs.output(), ShowCommand.pages(), folder);
+            ReportFolder.write(run, inputs.output(), inputs.run().home().library(), ShowCommand.pages(), folder);
             console.line("report           %s", folder.resolve("index.html"));
         }
     }
@@ -67,7 +67,10 @@ final class ReportOption {
         versions.put("Quorate", Quorate.version());
         versions.put(
                 "TLC",
-                inputs.tlc().jars().stream().findFirst().map(Path::toString).orElse("1.7.3"));
+                inputs.tlc().jars().stream()
+                        .findFirst()
+                        .map(jar -> String.valueOf(jar.getFileName()))
+                        .orElse("1.7.3"));
         versions.put("Java", Runtime.version().toString());
         versions.put(System.getProperty("os.name"), System.getProperty("os.version"));
         return versions;

@@ -2,6 +2,7 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
@@ -10,12 +11,14 @@ import dev.quorate.harness.scenario.Playback;
 import dev.quorate.harness.scenario.PlayedLog;
 import dev.quorate.harness.scenario.ScenarioFile;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,7 +40,7 @@ final class Scenarios {
 
     static boolean isScenario(String name, Home home) {
         return name.equals(STANDARD_INPUT)
-                || name.endsWith(SUFFIX)
+                || name.toLowerCase(Locale.ROOT).endsWith(SUFFIX)
                 || Files.exists(folder(home).resolve(name + SUFFIX));
     }
 
@@ -64,7 +67,9 @@ final class Scenarios {
                 Itf.write(playback.trace().get(), trace);
             }
             if (html != null) {
-                traces.put(file, playback.trace().get());
+                traces.put(
+                        ShowCommand.titleOf(file, traces.keySet()),
+                        playback.trace().get());
             }
         }
         if (html != null) {
@@ -79,10 +84,10 @@ final class Scenarios {
             problems.addAll(refused);
             if (refused.isEmpty()) {
                 // The output stays a scenario.
-                System.err.println("TLC: the spec allows every step");
+                Console.error("TLC: the spec allows every step");
             }
         }
-        problems.forEach(System.err::println);
+        problems.forEach(Console::error);
         return problems.isEmpty() ? Status.OK : Status.FAILED;
     }
 
@@ -117,12 +122,16 @@ final class Scenarios {
     }
 
     private static ScenarioFile read(String name, Home home) {
+        if (!name.equals(STANDARD_INPUT)) {
+            return ScenarioFile.of(name, TextFile.read(file(name, home)));
+        }
         try {
-            byte[] text = name.equals(STANDARD_INPUT) ? System.in.readAllBytes() : Files.readAllBytes(file(name, home));
             return ScenarioFile.of(
-                    name.equals(STANDARD_INPUT) ? "standard input" : name, new String(text, StandardCharsets.UTF_8));
+                    "standard input",
+                    TextFile.withoutMark(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                            .readAllAsString());
         } catch (IOException e) {
-            throw new BadInputException(name + ": cannot read the file: " + e.getMessage(), e);
+            throw new BadInputException("cannot read the standard input: " + e.getMessage(), e);
         }
     }
 

@@ -19,10 +19,12 @@ import dev.quorate.suite.puzzles.Puzzle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -132,7 +134,7 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
             AtomicFile.write(html, puzzle.page(pages(), Inputs.home()));
             console.line("%s: open it in a browser", html);
         }
-        problems.forEach(System.err::println);
+        problems.forEach(Console::error);
         return problems.isEmpty() ? Status.OK : Status.FAILED;
     }
 
@@ -164,14 +166,25 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
     private void write(Console console) {
         Map<String, Trace> traces = new LinkedHashMap<>();
         Map<String, TracePage.Other> others = new LinkedHashMap<>();
+        Set<String> titles = new HashSet<>();
         for (String name : names) {
             Path file = file(name);
-            Optional<String> other = ForeignTrace.read(file);
-            other.ifPresentOrElse(
-                    text -> others.put(name, new TracePage.Other(text, false)), () -> traces.put(name, Itf.read(file)));
+            String title = titleOf(name, titles);
+            titles.add(title);
+            ForeignTrace.read(file)
+                    .ifPresentOrElse(
+                            text -> others.put(title, new TracePage.Other(text, false)),
+                            () -> traces.put(title, Itf.read(file)));
         }
         AtomicFile.write(html, pages().of(traces, others));
         console.line("%s: open it in a browser", html);
+    }
+
+    /** What a page calls a trace or a scenario. It leaves out the folder of a file, because pages are shared. */
+    static String titleOf(String name, Set<String> taken) {
+        String title =
+                Files.exists(Path.of(name)) ? String.valueOf(Path.of(name).getFileName()) : name;
+        return taken.contains(title) ? title + " (" + (taken.size() + 1) + ")" : title;
     }
 
     /** Pages with the text of Quorate's own specs and code, if there is a clone of the repository. */

@@ -146,6 +146,7 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
             return 0;
         }
         json.check();
+        Home.refuseUsersSpec(spec);
         if (added().isEmpty()) {
             Inputs.checkOutput("--log", log, ".ndjson", '{');
         }

@@ -66,7 +66,7 @@ final class VerifyCommand implements Callable<Integer> {
         Results results = new Results();
         inputs.json().check();
         report.check();
-        Catalog catalog = inputs.catalog();
+        Catalog catalog = inputs.namedCatalog();
         Shard shard = inputs.shard();
         List<Model> all = inputs.modelsWithBindings(catalog);
         List<Model> models = shard.of(all, console).stream()

@@ -2,6 +2,7 @@ package dev.quorate.suite.puzzles;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Similar;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.harness.page.TracePage;
 import dev.quorate.harness.scenario.Playback;
 import dev.quorate.harness.scenario.ScenarioFile;
@@ -9,9 +10,6 @@ import dev.quorate.suite.bugs.BugCatalog;
 import dev.quorate.suite.bugs.BugStory;
 import dev.quorate.suite.bugs.KnownBug;
 import dev.quorate.suite.puzzles.PuzzleFile.Field;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +51,7 @@ public record Puzzle(
      * @throws BadInputException if it cannot be read
      */
     public static boolean isPuzzle(Path file) {
-        return new PuzzleFile(file.toString(), text(file)).isPuzzle();
+        return new PuzzleFile(file.toString(), TextFile.read(file)).isPuzzle();
     }
 
     /**
@@ -62,15 +60,7 @@ public record Puzzle(
      * @throws BadInputException if the file cannot be read, or is not a puzzle
      */
     public static Puzzle read(Path file) {
-        return of(file.getFileName().toString(), text(file));
-    }
-
-    private static String text(Path file) {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read the file: " + e.getMessage(), e);
-        }
+        return of(file.getFileName().toString(), TextFile.read(file));
     }
 
     /**

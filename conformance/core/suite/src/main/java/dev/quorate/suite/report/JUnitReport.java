@@ -1,5 +1,6 @@
 package dev.quorate.suite.report;
 
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import java.io.StringWriter;
@@ -30,7 +31,7 @@ final class JUnitReport {
             for (Map.Entry<String, Results> suite : suites.entrySet()) {
                 xml.writeCharacters("\n  ");
                 xml.writeStartElement("testsuite");
-                xml.writeAttribute("name", suite.getKey());
+                xml.writeAttribute("name", Escaped.line(suite.getKey()));
                 xml.writeAttribute("timestamp", run.results().start().toString());
                 counts(
                         xml,
@@ -68,15 +69,15 @@ final class JUnitReport {
     private static void write(XMLStreamWriter xml, Result check) throws XMLStreamException {
         xml.writeCharacters("\n    ");
         xml.writeStartElement("testcase");
-        xml.writeAttribute("classname", "quorate." + suite(check));
-        xml.writeAttribute("name", check.kind() == Result.Kind.MODEL ? check.name() : check.id());
+        xml.writeAttribute("classname", "quorate." + Escaped.line(suite(check)));
+        xml.writeAttribute("name", Escaped.line(check.kind() == Result.Kind.MODEL ? check.name() : check.id()));
         xml.writeAttribute("time", time(seconds(check)));
         if (!check.fact("errorFile").isEmpty()) {
-            xml.writeAttribute("file", check.fact("errorFile"));
+            xml.writeAttribute("file", Escaped.line(check.fact("errorFile")));
             xml.writeAttribute("line", check.fact("errorLine"));
         }
         if (!check.passed()) {
-            String problem = allowedInXml(String.join("\n", check.problems()));
+            String problem = Escaped.visible(String.join("\n", check.problems()));
             xml.writeStartElement(check.status() == Status.FAILED ? "failure" : "error");
             xml.writeAttribute("type", check.status().name());
             xml.writeAttribute("message", problem.lines().findFirst().orElse(""));
@@ -91,15 +92,11 @@ final class JUnitReport {
             xml.writeCharacters("\n    ");
             xml.writeStartElement("testcase");
             xml.writeAttribute("classname", "quorate.skipped");
-            xml.writeAttribute("name", each.getKey());
+            xml.writeAttribute("name", Escaped.line(each.getKey()));
             xml.writeEmptyElement("skipped");
-            xml.writeAttribute("message", allowedInXml(each.getValue()));
+            xml.writeAttribute("message", Escaped.visible(each.getValue()));
             xml.writeEndElement();
         }
-    }
-
-    private static String allowedInXml(String text) {
-        return text.replaceAll("[^\\t\\n\\r\\x{20}-\\x{D7FF}\\x{E000}-\\x{FFFD}]", "?");
     }
 
     private static String suite(Result check) {

@@ -1,7 +1,7 @@
 package dev.quorate.suite.report;
 
 import dev.quorate.checker.model.Catalog;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.verdict.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ record Place(Path file, int line) {
                 .findFirst()
                 .map(source -> new Place(source, handler(source, result.fact("event"))));
         return code.or(() -> switch (result.kind()) {
-            case MODEL -> Optional.of(ofModel(result));
+            case MODEL -> result.fact("module").isEmpty() ? Optional.empty() : Optional.of(ofModel(result));
             case TRACE -> Optional.of(new Place(Path.of(result.fact("file")), 1));
             default -> Optional.empty();
         });
@@ -100,6 +100,6 @@ record Place(Path file, int line) {
     }
 
     private static List<String> lines(Path file) {
-        return ModelFile.readModule(file).lines().toList();
+        return TextFile.readLeniently(file).lines().toList();
     }
 }

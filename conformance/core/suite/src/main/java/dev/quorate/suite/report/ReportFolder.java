@@ -1,20 +1,21 @@
 package dev.quorate.suite.report;
 
+import dev.quorate.checker.check.OutputFiles;
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Result.Kind;
 import dev.quorate.harness.page.TracePage;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,20 +49,26 @@ public final class ReportFolder {
      * Writes the report.
      *
      * @param failures the folder with the traces of failed checks
+     * @param library the folders and jars with modules, which messages may name
      */
-    public static void write(Verification run, Path failures, TracePage pages, Path folder) {
+    public static void write(Verification run, Path failures, List<Path> library, TracePage pages, Path folder) {
         ReportFolder report = new ReportFolder(folder, pages, run.results().start());
         report.committed(run.results().of(Kind.TRACE));
         Results failed = run.results().where(result -> !result.passed());
         for (Result model : failed.of(Kind.MODEL).list()) {
-            report.failed(model, failures.resolve(model.id().replace('/', '-') + Traces.SUFFIX));
+            report.failed(model, OutputFiles.of(failures, model.id(), Traces.SUFFIX));
         }
         for (Result simulation : failed.of(Kind.SIMULATION).list()) {
             report.failed(simulation, UnexplainedLog.file(failures, simulation.name()));
         }
         report.write(SARIF, SarifReport.of(run));
         TracePage.sharedFiles().forEach(report::write);
-        report.write(INDEX, new ReportIndex(run, report.links).page());
+        Stream<Path> files = run.results().list().stream().map(result -> Path.of(result.fact("file")));
+        WithoutLocalPaths shareable =
+                new WithoutLocalPaths(Stream.of(files, library.stream(), Stream.of(run.home(), failures, Path.of("")))
+                        .flatMap(each -> each)
+                        .toList());
+        report.write(INDEX, new ReportIndex(run, report.links, shareable).page());
         report.write(JUNIT, JUnitReport.of(run));
     }
 
@@ -107,13 +114,11 @@ public final class ReportFolder {
                                             Map.of(),
                                             Map.of(
                                                     "simulation of " + result.id(),
-                                                    new TracePage.Other(Files.readString(file), true))));
+                                                    new TracePage.Other(TextFile.read(file), true))));
             links.put(result, page);
         } catch (BadInputException | StackOverflowError e) {
             // A page needs the variable "event", which a spec without Java code may lack, and values that are not too
             // deep.
-        } catch (IOException e) {
-            throw new UncheckedIOException(file + ": cannot read the log: " + e.getMessage(), e);
         }
     }
 

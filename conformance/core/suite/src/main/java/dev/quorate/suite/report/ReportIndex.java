@@ -1,7 +1,6 @@
 package dev.quorate.suite.report;
 
-import static dev.quorate.harness.page.TracePage.escaped;
-
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Result.Kind;
 import dev.quorate.checker.verdict.Status;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,14 +25,16 @@ final class ReportIndex {
     private final Verification run;
     private final Results models;
     private final Map<Result, String> links;
+    private final UnaryOperator<String> shareable;
 
     /** The pages of the committed traces, by the name of the trace. */
     private final Map<String, String> tracePages = new HashMap<>();
 
     private final StringBuilder html = new StringBuilder();
 
-    ReportIndex(Verification run, Map<Result, String> links) {
+    ReportIndex(Verification run, Map<Result, String> links, UnaryOperator<String> shareable) {
         this.run = run;
+        this.shareable = shareable;
         this.links = links;
         models = run.results().of(Kind.MODEL);
         run.results().of(Kind.TRACE).list().forEach(trace -> tracePages.put(trace.id(), links.get(trace)));
@@ -63,10 +65,10 @@ final class ReportIndex {
                         seconds(run.seconds())));
         run.results()
                 .skipped()
-                .forEach((name, reason) ->
-                        html.append("<p>%s is skipped: %s</p>\n".formatted(escaped(name), escaped(reason))));
+                .forEach((name, reason) -> html.append("<p>%s is skipped: %s</p>\n"
+                        .formatted(Escaped.html(shareable.apply(name)), Escaped.html(shareable.apply(reason)))));
         String versions = run.versions().entrySet().stream()
-                .map(version -> escaped(version.getKey() + " " + version.getValue()))
+                .map(version -> Escaped.html(version.getKey() + " " + version.getValue()))
                 .collect(Collectors.joining(" · "));
         int cached = models.where(model -> !model.fact(Result.UNCHANGED_SINCE).isEmpty())
                 .size();
@@ -92,8 +94,8 @@ final class ReportIndex {
             html.append("<h3>%s %s</h3><pre>%s</pre>%s\n"
                     .formatted(
                             result.kind().name().toLowerCase(Locale.ROOT),
-                            escaped(result.id()),
-                            escaped(String.join("\n", result.problems())),
+                            Escaped.html(result.id()),
+                            Escaped.html(shareable.apply(String.join("\n", result.problems()))),
                             links.containsKey(result)
                                     ? "<p>" + link(links.get(result), "Watch how it happens") + "</p>"
                                     : ""));
@@ -108,7 +110,7 @@ final class ReportIndex {
             html.append("<details%s><summary><b>%s</b> %s%s</summary>\n"
                     .formatted(
                             isOk ? "" : " open",
-                            escaped(spec),
+                            Escaped.html(spec),
                             extent(same),
                             isOk ? "" : " <strong>✕ not as expected</strong>"));
             table(
@@ -123,7 +125,7 @@ final class ReportIndex {
                     same.list().stream()
                             .map(model -> List.of(
                                     linked(model),
-                                    escaped(model.fact("description")),
+                                    Escaped.html(model.fact("description")),
                                     expected(model),
                                     number(model, "distinct"),
                                     number(model, "edges"),
@@ -135,7 +137,7 @@ final class ReportIndex {
     }
 
     private static String expected(Result model) {
-        return (model.passed() ? "✓ " : "✕ expected ") + escaped(model.fact("expected"));
+        return (model.passed() ? "✓ " : "✕ expected ") + Escaped.html(model.fact("expected"));
     }
 
     private void faults() {
@@ -154,8 +156,8 @@ final class ReportIndex {
                 List.of("model", "bug", "result", "states"),
                 faults.list().stream()
                         .map(fault -> List.of(
-                                fault.group() + "/" + linked(fault),
-                                escaped(fault.fact("description").substring(FAULT.length())),
+                                Escaped.html(fault.group()) + "/" + linked(fault),
+                                Escaped.html(fault.fact("description").substring(FAULT.length())),
                                 expected(fault),
                                 number(fault, "distinct"))));
         html.append("</details></section>\n");
@@ -171,8 +173,8 @@ final class ReportIndex {
                 List.of("claim", "source", "true or false", "decided by"),
                 run.claims().stream()
                         .map(claim -> List.of(
-                                escaped(claim.sentence()),
-                                escaped(claim.source()),
+                                Escaped.html(claim.sentence()),
+                                Escaped.html(claim.source()),
                                 link(
                                         claim.trace().map(tracePages::get).orElse(""),
                                         claim.verdict().inWords()),
@@ -195,9 +197,9 @@ final class ReportIndex {
                             result.fact(isModel ? "expected" : "found").equals(claim.finds());
                     return (result.passed() && isFound ? "✓ " : "✕ ")
                             + (isModel ? "model " : "")
-                            + escaped(result.id());
+                            + Escaped.html(result.id());
                 })
-                .orElse("not in this run: <code>quorate claims " + escaped(claim.id()) + "</code>");
+                .orElse("not in this run: <code>quorate claims " + Escaped.html(claim.id()) + "</code>");
     }
 
     private void simulations() {
@@ -210,7 +212,7 @@ final class ReportIndex {
                 List.of("protocol", "result", "steps", "operations of clients", "lines of a log that TLC explains"),
                 simulations.list().stream()
                         .map(simulation -> List.of(
-                                escaped(simulation.id()),
+                                Escaped.html(simulation.id()),
                                 simulation.passed() ? "✓ ok" : "✕ failed",
                                 number(simulation, "steps"),
                                 number(simulation, "operations"),
@@ -226,13 +228,13 @@ final class ReportIndex {
                 + " of the step.</p>\n");
         run.results().of(Kind.TRACE).by(Result::group).forEach((spec, traces) -> {
             html.append("<details><summary><b>%s</b> %s traces</summary>\n"
-                    .formatted(escaped(spec), number(traces.size())));
+                    .formatted(Escaped.html(spec), number(traces.size())));
             table(
                     List.of("trace", "what it shows", "steps", "the Java code"),
                     traces.list().stream()
                             .map(trace -> List.of(
                                     link(links.get(trace), trace.name()),
-                                    escaped(trace.fact("description")),
+                                    Escaped.html(trace.fact("description")),
                                     number(trace.count("states") - 1),
                                     trace.passed() ? "✓ as expected" : "✕ not as expected")));
             html.append("</details>\n");
@@ -266,7 +268,9 @@ final class ReportIndex {
     }
 
     private static String link(String page, String text) {
-        return page.isEmpty() ? escaped(text) : "<a href=\"%s\">%s</a>".formatted(page, escaped(text));
+        return page.isEmpty()
+                ? Escaped.html(text)
+                : "<a href=\"%s\">%s</a>".formatted(Escaped.url(page), Escaped.html(text));
     }
 
     private static boolean isFault(Result model) {

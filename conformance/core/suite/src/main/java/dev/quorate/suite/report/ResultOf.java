@@ -2,11 +2,13 @@ package dev.quorate.suite.report;
 
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Result.Kind;
@@ -24,12 +26,15 @@ import dev.quorate.histories.HistoryReport;
 import dev.quorate.histories.ObjectReport;
 import dev.quorate.histories.Verdict;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts what each checker has found to a {@link Result}. */
 public final class ResultOf {
@@ -83,8 +88,41 @@ public final class ResultOf {
             });
         });
         double seconds = found.time().toMillis() / 1e3;
+        List<String> problems = Stream.concat(
+                        found.details().unchecked().stream().map(Result::notChecked), outcome.problems().stream())
+                .toList();
+        return new Result(Kind.MODEL, model.spec(), model.name(), outcome.status(), seconds, counts, facts, problems);
+    }
+
+    /** The result for a file that asks for a check, but has no model to search. */
+    public static Result unchecked(Path file, String what) {
         return new Result(
-                Kind.MODEL, model.spec(), model.name(), outcome.status(), seconds, counts, facts, outcome.problems());
+                Kind.MODEL,
+                "",
+                String.valueOf(file.getFileName()),
+                Status.UNDECIDED,
+                0,
+                Map.of(),
+                Map.of("found", "no verdict", "expected", "a verdict", "file", file.toString()),
+                List.of(Result.notChecked(what)));
+    }
+
+    /** What a verified model is known to keep. */
+    public static Map<String, Object> checked(ModelOutcome outcome) {
+        Model model = outcome.model();
+        TlcResult found = outcome.result();
+        if (found.verdict() != TlcResult.Verdict.VERIFIED
+                || found.hasNoStates()
+                || !found.details().unchecked().isEmpty()) {
+            return Map.of();
+        }
+        List<String> names = new ArrayList<>(model.configuration().invariants());
+        names.addAll(model.configuration().properties());
+        if (!ModelFile.sections(model).getOrDefault("CHECK_DEADLOCK", "").contains("FALSE")) {
+            names.add("no deadlock");
+        }
+        return Map.of(
+                "checked", names.isEmpty() ? "no property, since the model names none" : String.join(", ", names));
     }
 
     private static Map<String, Object> details(TlcResult found) {
@@ -116,8 +154,8 @@ public final class ResultOf {
 
     private static String words(TlcResult result) {
         return switch (result.verdict()) {
-            case VERIFIED -> "verified";
-            case TESTED -> "tested";
+            case VERIFIED, TESTED ->
+                result.details().unchecked().isEmpty() ? result.verdict().name().toLowerCase(Locale.ROOT) : "undecided";
             case VIOLATED -> "violates " + result.property().orElseThrow();
             case ERROR -> "error in the spec";
             case INVALID, UNDECIDED -> "no verdict";
@@ -149,7 +187,7 @@ public final class ResultOf {
                 passed
                         ? List.of()
                         : List.of(explain(trace, replay)
-                                .repeat("quorate conform " + file)
+                                .repeat("quorate conform " + Escaped.shell(file))
                                 .trace(file, "quorate show")
                                 .toString()));
     }
@@ -245,7 +283,7 @@ public final class ResultOf {
     /** The result of a history. It does not keep the operations, so a folder of histories may be larger than memory. */
     public static Result history(HistoryReport report, Consistency consistency, List<String> problems) {
         String found = switch (report.verdict()) {
-            case YES -> consistency.adjective();
+            case YES -> HistoryVerdicts.unchecked(report.history()).isEmpty() ? consistency.adjective() : "UNKNOWN";
             case NO -> "NOT " + consistency.adjective();
             case UNKNOWN -> "UNKNOWN";
         };
@@ -253,7 +291,7 @@ public final class ResultOf {
                 Kind.HISTORY,
                 "",
                 report.history().name(),
-                HistoryVerdicts.status(report.verdict()),
+                HistoryVerdicts.status(report),
                 report.time().toNanos() / 1e9,
                 Map.of("operations", (long) report.history().operations().size(), "objects", (long)
                         report.objects().size()),
@@ -264,6 +302,7 @@ public final class ResultOf {
                         found,
                         "objects",
                         report.objects().stream().map(Key::new).toList()),
-                problems);
+                Stream.concat(HistoryVerdicts.unchecked(report.history()).stream(), problems.stream())
+                        .toList());
     }
 }

@@ -22,7 +22,7 @@ public final class Results {
         all.add(result);
     }
 
-    /** Notes something that was not checked, and why. */
+    /** Notes something that was not asked for, and why it is not checked. */
     public void skip(String name, String reason) {
         skipped.put(name, reason);
     }
@@ -60,6 +60,18 @@ public final class Results {
     /** The worst status. */
     public Status status() {
         return all.stream().map(Result::status).reduce(Status.OK, Status::and);
+    }
+
+    /** The highest status that TLC has for any of the models. It is 0 only if {@link #status} is OK, too. */
+    public int tlcExitStatus() {
+        return all.stream()
+                .mapToInt(result -> result.facts().get("tlcExitStatus") instanceof Integer status
+                                && status > 0
+                                && result.status() != Status.UNDECIDED
+                        ? status
+                        : result.status().exitStatus())
+                .max()
+                .orElse(0);
     }
 
     /** The number of results with this status. */

@@ -52,9 +52,6 @@ final class SarifReport {
                 .put("id", id)
                 .putObject("shortDescription")
                 .put("text", text));
-        one.putObject("originalUriBaseIds")
-                .putObject("SRCROOT")
-                .put("uri", run.home().toAbsolutePath().normalize().toUri().toString());
         one.putArray("invocations")
                 .addObject()
                 .put(

@@ -96,6 +96,12 @@ public final class TextReport {
                         .collect(Collectors.joining(", ", "    never fired: ", "")));
             }
         }
+        if (!result.fact("checked").isEmpty()) {
+            ("checked: " + result.fact("checked"))
+                    .replaceAll("(.{1,90})( |$)", "    $1\n")
+                    .lines()
+                    .forEach(lines::add);
+        }
         result.fact("onlyTested").lines().forEach(why -> lines.add("    only tested: " + why));
         if (!result.fact("byTlc").isEmpty()) {
             lines.add("    checked by TLC: " + result.fact("byTlc"));

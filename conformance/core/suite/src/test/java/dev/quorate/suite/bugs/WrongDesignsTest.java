@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.scenario.ScenarioFile;
 import dev.quorate.harness.walk.Walk;
@@ -104,7 +104,7 @@ class WrongDesignsTest {
 
     /** Reads a module, and those of ours that it uses. */
     private static void read(String name, Map<String, Path> files, Map<String, String> modules) {
-        if (files.containsKey(name) && modules.putIfAbsent(name, ModelFile.readText(files.get(name))) == null) {
+        if (files.containsKey(name) && modules.putIfAbsent(name, TextFile.read(files.get(name))) == null) {
             Pattern.compile("(?:EXTENDS|INSTANCE) (\\w+(?:, \\w+)*)")
                     .matcher(modules.get(name))
                     .results()

@@ -71,7 +71,7 @@ class CheckFolderTest {
     void noConfigurationIsDroppedInSilence() throws IOException {
         Files.createDirectories(specs.resolve("other/models"));
         write("other/models/Deep.cfg", "SPECIFICATION Spec\n");
-        check().assertEnds(0, "its models need --recursive");
+        check().assertEnds(2, "Deep.cfg: there is no module");
 
         write("safety.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
         check(specs.resolve("Clock.tla")).assertEnds(2, "safety");
@@ -82,7 +82,7 @@ class CheckFolderTest {
         Path top = Files.createDirectory(folder.resolve("top"));
         Files.createSymbolicLink(top.resolve("linked"), specs);
         Files.createSymbolicLink(specs.resolve("up"), specs);
-        check(top, "--recursive").assertEnds(0, "linked/Clock", "1 of 1");
+        check(top).assertEnds(0, "linked/Clock", "1 of 1");
     }
 
     @Test
@@ -91,7 +91,7 @@ class CheckFolderTest {
         write("models/Clock.tla", CLOCK);
         write("models/Clock_early.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
         Path report = folder.resolve("report");
-        check(specs.resolve("Clock.tla"), "--recursive", "--report", report.toString())
+        check(specs.resolve("Clock.tla"), "--report", report.toString())
                 .assertEnds(0, "Clock_early.cfg is skipped: it is a model of");
         assertTrue(Files.readString(report.resolve("junit.xml")).contains("Clock_early.cfg\"><skipped"));
         assertTrue(Files.readString(report.resolve("index.html")).contains("Clock_early.cfg is skipped"));
@@ -178,7 +178,6 @@ class CheckFolderTest {
         write("models/Clock_early.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
         write("models/setup.cfg", "[options]\nINIT = none\n");
         check("--recursive").assertEnds(1, "1 of 2 models as expected");
-        check().assertEnds(0, "models/ is skipped");
         write("models/Watch.cfg", read("Clock.cfg"));
         check(specs.resolve("models")).assertEnds(2, "there is no module for this configuration");
     }
@@ -317,11 +316,11 @@ class CheckFolderTest {
     @Test
     void anInvalidResultIsBadInput() throws IOException {
         write("Clock.cfg", "\\* @expect perfect\n");
-        check().assertEnds(2, "Clock.cfg: @expect perfect: expected `verified`, `tested` or `violates PROPERTY`");
+        check().assertEnds(
+                        2,
+                        "Clock.cfg: @expect perfect: expected `verified`, `tested`, `undecided` or `violates PROPERTY`");
         write("Clock.cfg", "\\* @expects verified\n\\* @distinct 12\n");
         check().assertEnds(2, "Clock.cfg: unknown tag @expects");
-        write("quorate.yaml", "Clock.cfg:\n  expect: verified\n");
-        check().assertEnds(2, "quorate.yaml: results are now recorded in the configurations");
     }
 
     @Test
@@ -340,7 +339,7 @@ class CheckFolderTest {
         check(clock, specs.resolve("Sun.cfg").toString()).assertEnds(2, "1 of 2 models as expected");
         check(folder.resolve("none.cfg")).assertEnds(2, "there is no such file");
         check(Files.createDirectory(folder.resolve("empty"))).assertEnds(2, "no TLA+ models here");
-        Run.of("check", "--record").assertEnds(2, "need a folder of specs");
+        Run.of("check", "raft", "--record").assertEnds(2, "need a folder of specs");
     }
 
     @Test

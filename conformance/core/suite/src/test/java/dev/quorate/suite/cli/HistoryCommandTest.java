@@ -1,7 +1,6 @@
 package dev.quorate.suite.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,14 +48,6 @@ class HistoryCommandTest {
         Run run = run("--json", json.toString(), right.toString());
         assertEnds(0, run, "history: 1 histories, 2 operations, 1 linearizable, 0 not, 0 unknown, ");
         assertTrue(Files.readString(json).contains("\"found\" : \"linearizable\""));
-    }
-
-    @Test
-    void aHistoryWithoutASuccessPassesWithAWarning() throws IOException {
-        String warning = "no operation has succeeded";
-        Path failed = Files.writeString(folder.resolve("failed.jsonl"), RIGHT.replace("\"ok\"", "\"fail\""));
-        assertEnds(0, run(failed.toString()), warning);
-        assertFalse(run(right.toString()).text().contains(warning));
     }
 
     @Test

@@ -26,7 +26,7 @@ record SpecSandbox(Path folder) {
 
     /** Writes a module, whose name may begin with folders. */
     void module(String name, String body) {
-        write(name + ".tla", "---- MODULE %s ----\n%s\n====\n".formatted(name.replaceFirst(".*/", ""), body));
+        write(name + ".tla", "---- MODULE %s ----\n%s\n====\n".formatted(name.replaceFirst("(?s).*/", ""), body));
     }
 
     /** Writes the module {@code S} and its configuration, in which a deadlock is allowed. */

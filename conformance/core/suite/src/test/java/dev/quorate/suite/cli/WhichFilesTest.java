@@ -44,11 +44,11 @@ class WhichFilesTest {
         box.module("specs/S.toolbox/Model_1/MC", "EXTENDS S");
         box.write("specs/S.toolbox/Model_1/MC.cfg", "INIT Init NEXT Next");
         box.write("specs/other/T.tla", "---- MODULE T ----\n====\n---- CONFIG T ----\n====");
-        box.check("--recursive").assertEnds(0, "Model_1/MC", "the CONFIG in");
+        box.check().assertEnds(3, "Model_1/MC", "T.tla: not checked: its CONFIG");
         box.module("specs/S", spec.replace("' = 0", "' = 1"));
-        box.check("--recursive").assertEnds(2, "copy of the spec is out of date");
+        box.check().assertEnds(2, "copy of the spec is out of date");
         box.module("specs/S", spec + " (* --algorithm A begin skip end algorithm *)");
-        box.check("--recursive").assertEnds(2, "copy of the spec is out of date");
+        box.check().assertEnds(2, "copy of the spec is out of date");
     }
 
     @Test

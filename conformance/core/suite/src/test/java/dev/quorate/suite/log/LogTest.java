@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.value.Codec;
 import dev.quorate.checker.value.Value;
@@ -117,10 +118,10 @@ class LogTest {
         try (LogWriter<Node, Event, Message> log = LogWriter.open(new RaftBinding(), RandomWalk.nodes(2), file)) {
             log.init(Map.of());
             assertFalse(Files.exists(file));
-            assertTrue(Files.exists(folder.resolve("a.ndjson.partial")));
+            assertTrue(Files.exists(AtomicFile.partial(folder.resolve("a.ndjson"))));
         }
         assertTrue(Files.exists(file));
-        assertFalse(Files.exists(folder.resolve("a.ndjson.partial")));
+        assertFalse(Files.exists(AtomicFile.partial(folder.resolve("a.ndjson"))));
     }
 
     @Test

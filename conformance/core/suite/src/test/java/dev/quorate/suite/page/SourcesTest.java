@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.harness.page.Sources;
@@ -123,7 +123,7 @@ class SourcesTest {
     /** What the proof of this model shows, as "CommitsStay in ZabRulesProof". */
     private static List<String> proved(Model model) {
         String proof = model.module().getFileName().toString().replaceAll("^MC|(Proof)?\\.tla$", "") + "Proof";
-        String text = ModelFile.readModule(Catalog.folderOf(model.module()).resolve(proof + ".tla"));
+        String text = TextFile.readLeniently(Catalog.folderOf(model.module()).resolve(proof + ".tla"));
         return PROVED.matcher(text)
                 .results()
                 .flatMap(names -> Stream.of(names.group(1).split("\\W+", -1)))

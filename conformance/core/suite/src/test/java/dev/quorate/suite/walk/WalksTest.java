@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
@@ -97,7 +97,7 @@ class WalksTest {
     })
     void everyPropertyOfTheSpecIsChecked(String spec, String modules) {
         String text = Arrays.stream(modules.split(" "))
-                .map(module -> ModelFile.readText(Repository.ROOT.resolve("specs/" + module + ".tla")))
+                .map(module -> TextFile.read(Repository.ROOT.resolve("specs/" + module + ".tla")))
                 .collect(Collectors.joining());
         Set<String> ofSpec = Repository.CATALOG.models().stream()
                 .filter(model -> model.spec().equals(spec))

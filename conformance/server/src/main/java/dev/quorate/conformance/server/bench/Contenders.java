@@ -3,7 +3,7 @@ package dev.quorate.conformance.server.bench;
 import static java.util.stream.Collectors.joining;
 
 import dev.quorate.checker.model.Library;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.conformance.server.bench.Contender.Client;
 import dev.quorate.conformance.server.bench.Contender.Scenario;
 import dev.quorate.conformance.server.processes.BulkData;
@@ -125,7 +125,7 @@ public final class Contenders {
     /** A module's classes and libraries, and our classes without our libraries, which may have other versions. */
     private static Client client(Path modules, String module, ToIntFunction<LocalServer> port) {
         Path target = modules.resolve(module).resolve("target").toAbsolutePath();
-        List<Path> libraries = Library.split(ModelFile.readText(target.resolve("classpath")));
+        List<Path> libraries = Library.split(TextFile.read(target.resolve("classpath")));
         String classPath = Stream.concat(
                         Stream.of(target.resolve("classes"), home(LoadMain.class), home(Await.class)),
                         libraries.stream())

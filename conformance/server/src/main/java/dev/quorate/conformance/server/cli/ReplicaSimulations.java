@@ -3,6 +3,7 @@ package dev.quorate.conformance.server.cli;
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.value.Fingerprint;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.conformance.server.replicas.ClusterSimulation;
@@ -121,7 +122,7 @@ final class ReplicaSimulations {
             traced.logs()
                     .forEach((spec, files) -> console.line(
                             "  check the logs with: quorate conform %s %s",
-                            spec, files.stream().map(Path::toString).collect(Collectors.joining(" "))));
+                            spec, files.stream().map(Escaped::shell).collect(Collectors.joining(" "))));
         }
         Status status =
                 failure.isPresent() ? Status.FAILED : counts.containsKey(UNDECIDED) ? Status.UNDECIDED : Status.OK;

@@ -166,7 +166,7 @@ final class TortureCommand implements Callable<Integer> {
     }
 
     private static Status status(Result result) {
-        Status status = HistoryVerdicts.status(result.history().verdict());
+        Status status = HistoryVerdicts.status(result.history());
         for (Validation validation : result.validations().values()) {
             status = status.and(validation.status());
         }
@@ -176,6 +176,7 @@ final class TortureCommand implements Callable<Integer> {
     /** Explains every check that did not pass. */
     private static List<String> problems(Result result) {
         List<String> problems = new ArrayList<>(result.problems());
+        HistoryVerdicts.unchecked(result.history().history()).ifPresent(problems::add);
         List<ObjectReport> wrong = result.history().wrong();
         wrong.stream()
                 .limit(OBJECTS_SHOWN)

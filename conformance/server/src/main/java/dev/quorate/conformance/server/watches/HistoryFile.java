@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +58,9 @@ public final class HistoryFile<T> {
      *
      * @throws BadInputException if there is no line, or if a line is not an observation
      */
-    public List<T> read(Path file) throws IOException {
+    public List<T> read(Path file) {
         List<T> history = new ArrayList<>();
-        for (String line : Files.readAllLines(file)) {
+        for (String line : TextFile.read(file).lines().toList()) {
             String place = file + ":" + (history.size() + 1) + ": ";
             try {
                 history.add(Optional.ofNullable(json.readValue(line, observation))

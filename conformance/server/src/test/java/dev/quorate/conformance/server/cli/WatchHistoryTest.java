@@ -61,4 +61,10 @@ class WatchHistoryTest {
         Path file = Files.writeString(folder.resolve("bad.jsonl"), recorded.replaceAll("\"(start|end)\":\\d+,", ""));
         Run.of("history", "--model", "zookeeper", file.toString()).assertEnds(2, "start");
     }
+
+    @Test
+    void aHistoryWithoutAnAnswerIsUndecided(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("silent.jsonl"), "\uFEFF{\"type\":\"Connected\",\"session\":1}");
+        Run.of("history", "--model", "zookeeper", file.toString()).assertEnds(3, "no operation has succeeded");
+    }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.conformance.server.replicas.ClusterSimulation.Options;
@@ -170,7 +170,7 @@ class ClusterSimulationTest {
                     ClusterSimulation.run(new Options(held, seed, 20, profile)).violation());
             String text = held.logs().values().stream()
                     .flatMap(List::stream)
-                    .map(ModelFile::readText)
+                    .map(TextFile::read)
                     .collect(Collectors.joining());
             if (events.stream().allMatch(event -> text.contains('"' + event + '"'))) {
                 return held;

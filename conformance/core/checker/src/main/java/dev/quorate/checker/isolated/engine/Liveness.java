@@ -4,6 +4,8 @@ import dev.quorate.checker.tlc.TimeLimit;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import tlc2.tool.Action;
+import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.liveness.FairCycle;
 import tlc2.tool.liveness.FairFormula;
@@ -151,7 +154,23 @@ final class Liveness {
      * @param expanded the number of states whose steps are known. As in TLC, the later ones do not even stutter
      */
     Optional<Lasso> check(int expanded) {
-        for (OrderOfSolution solution : solutions) {
+        return check(solutions, expanded);
+    }
+
+    /** Whether the whole graph has a fair behaviour. TLC derives the conditions for one from a model without properties. */
+    boolean hasFairBehaviour() {
+        ITool tool = worker.expressions.tool();
+        InvocationHandler withoutProperties = (_, method, arguments) ->
+                method.getName().equals("getImpliedTemporals") ? new Action[0] : method.invoke(tool, arguments);
+        ITool fairness = (ITool)
+                Proxy.newProxyInstance(ITool.class.getClassLoader(), new Class<?>[] {ITool.class}, withoutProperties);
+        return tool.getTemporals().length == 0
+                || check(tlc2.tool.liveness.Liveness.processLiveness(fairness), graph.size())
+                        .isPresent();
+    }
+
+    private Optional<Lasso> check(OrderOfSolution[] conditions, int expanded) {
+        for (OrderOfSolution solution : conditions) {
             statePredicates = checked(solution.getCheckState(), false);
             stepPredicates = checked(solution.getCheckAction(), true);
             evaluateEverywhere();

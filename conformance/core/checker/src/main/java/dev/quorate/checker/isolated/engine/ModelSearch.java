@@ -93,7 +93,8 @@ public final class ModelSearch implements StepEngine.Searcher {
         if (violation.isPresent()) {
             return Answer.of(result);
         }
-        TlcResult covered = result.withNeverFired(search.neverFired());
+        TlcResult covered = (search.lacksFairBehaviour() ? result.lacking(TlcResult.NO_FAIR_BEHAVIOUR) : result)
+                .withNeverFired(search.neverFired());
         return new Answer(
                 Optional.of(Definitions.wasRandom() ? covered.onlyTested(TlcResult.RANDOM) : covered),
                 "",

@@ -152,6 +152,11 @@ final class StateSearch {
         return neverFired;
     }
 
+    /** Whether a liveness property had no fair behaviour to test, once the whole graph is searched. */
+    boolean lacksFairBehaviour() {
+        return live != null && !liveness.hasFairBehaviour();
+    }
+
     /** The local steps, if they were recorded. */
     Optional<SpecSteps> steps() {
         return graph.recorder() != null
