@@ -3,7 +3,6 @@ package dev.quorate.toolkit.start;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
-import dev.quorate.checker.verdict.Escaped;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -70,13 +69,19 @@ public final class StarterProject {
         out.println();
         out.println("Next:");
         if (home.isPresent() && repository.isEmpty()) {
-            out.println("    mvn -B -q -f " + Escaped.shell(home.get().resolve("pom.xml"))
+            out.println("    mvn -B -q -f " + quoted(home.get().resolve("pom.xml"))
                     + " install -Dquick -Dmaven.test.skip -pl conformance/toolkit -am");
         }
         if (!folder.normalize().toString().isEmpty()) {
-            out.println("    cd " + Escaped.shell(folder));
+            out.println("    cd " + quoted(folder));
         }
         out.println("    mvn test");
+    }
+
+    /** The path as one word for a POSIX shell. With {@code java -jar}, this class cannot use those of other modules. */
+    private static String quoted(Path path) {
+        String text = (path.toString().startsWith("-") ? "./" : "") + path;
+        return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static void copy(String file, Path target, Optional<Path> repository) {
@@ -100,7 +105,7 @@ public final class StarterProject {
                   </repositories>
 
                   <dependencies>\
-                """.formatted(Escaped.html(url(repository))));
+                """.formatted(url(repository).replace("&", "&amp;")));
     }
 
     /** Unlike {@link Path#toUri}, leaves letters such as ü as they are. Maven would decode each of their bytes alone. */
