@@ -144,9 +144,11 @@ final class EdnEvents {
 
     /** A reader that counts lines, and turns what Clojure prints beyond EDN into symbols. */
     private static final class Lines implements Parseable {
-        /** A string or a character, which stay; the mark of a pattern, a variable or infinity; or a ratio or hexadecimal number. */
+        private static final String STRING = "\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"";
+
+        /** A string or a character, which stay; or a pattern, a variable, infinity, a ratio or a hexadecimal number. */
         private static final Pattern CLOJURE = Pattern.compile(
-                "(\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|\\\\.)|(?<![^\\s,\\[({])(?:#(?=\")|#['#]|(-?\\d++[x/]\\w++))");
+                "(" + STRING + "|\\\\.)|(?<![^\\s,\\[({])(?:#" + STRING + "|#['#][^\\s,\\])}]++|-?\\d++[x/]\\w++)");
 
         private final BufferedReader reader;
         private String text = "";
@@ -173,15 +175,12 @@ final class EdnEvents {
             return text.charAt(at++);
         }
 
-        /** No value of a client is a symbol, so such a number is refused where it matters. */
+        /** No value of a client is a symbol, so such a value is refused where it matters. */
         private static String asEdn(String line) {
             if (!line.contains("#") && !line.contains("/") && !line.contains("0x")) {
                 return line;
             }
-            return CLOJURE.matcher(line)
-                    .replaceAll(found -> found.group(2) != null
-                            ? "number-" + found.group(2).replace("/", "-over-")
-                            : found.group(1) != null ? "$1" : "");
+            return CLOJURE.matcher(line).replaceAll(found -> found.group(1) != null ? "$1" : "a-value-beyond-EDN");
         }
 
         @Override

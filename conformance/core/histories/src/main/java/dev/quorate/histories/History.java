@@ -22,6 +22,11 @@ public record History(String name, List<RecordedOperation> operations, List<Faul
         faults = List.copyOf(faults);
     }
 
+    /** Whether any operation has succeeded. */
+    public boolean hasSuccess() {
+        return operations.stream().anyMatch(each -> each.outcome() == Outcome.OK);
+    }
+
     /** A history without faults. */
     public History(String name, List<RecordedOperation> operations) {
         this(name, operations, List.of());

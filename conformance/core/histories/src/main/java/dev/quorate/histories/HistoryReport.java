@@ -25,8 +25,12 @@ public record HistoryReport(History history, ObjectModel<?> model, List<ObjectRe
                 .toList();
     }
 
-    /** The verdict for the whole history, which passes only if every object does. */
+    /**
+     * The verdict for the whole history, which passes only if every object does. It is unknown if no operation has
+     * succeeded, because a service that does nothing would pass.
+     */
     public Verdict verdict() {
-        return objects.stream().map(ObjectReport::verdict).reduce(Verdict.YES, Verdict::and);
+        Verdict best = history.hasSuccess() ? Verdict.YES : Verdict.UNKNOWN;
+        return objects.stream().map(ObjectReport::verdict).reduce(best, Verdict::and);
     }
 }

@@ -6,7 +6,7 @@ public enum Verdict {
     YES,
     /** No such order exists. */
     NO,
-    /** A limit was reached before there was an answer. */
+    /** A limit was reached before there was an answer, or no operation has succeeded. */
     UNKNOWN;
 
     /** The verdict for two parts together: NO if one part fails. */

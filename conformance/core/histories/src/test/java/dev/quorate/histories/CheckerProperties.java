@@ -88,7 +88,8 @@ class CheckerProperties {
                         failedCompared,
                         Optional.empty())
                 .check(history);
-        assertEquals(expected ? Verdict.YES : Verdict.NO, report.verdict(), history::toString);
+        Verdict passed = history.hasSuccess() ? Verdict.YES : Verdict.UNKNOWN;
+        assertEquals(expected ? passed : Verdict.NO, report.verdict(), history::toString);
         for (ObjectReport object : report.objects()) {
             if (object.verdict() == Verdict.YES) {
                 assertIsLinearization(model, object);

@@ -118,10 +118,8 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         }
         Found found = withNamedProperty(search(model, Long.MAX_VALUE));
         TlcResult result = found.search.result();
-        boolean hasProperties = !model.configuration().invariants().isEmpty()
-                || !model.configuration().properties().isEmpty();
-        if (result.hasNoStates() && hasProperties) {
-            result = result.lacking("the invariants and properties, because no initial state is within the model");
+        if (result.hasNoStates() && ModelFile.hasBehaviours(model.text())) {
+            result = result.lacking("any behaviour, because no initial state is within the model");
         }
         ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
         if (outcome.status() != Status.FAILED

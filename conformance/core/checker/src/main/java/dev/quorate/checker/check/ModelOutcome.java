@@ -35,7 +35,7 @@ public record ModelOutcome(
         Optional<String> byTlc,
         Optional<String> checkedOn) {
     private static final String ACCEPT =
-            "If that is intended, write this line into the configuration:  \\* @expect undecided";
+            "To accept that, give the configuration this line, in place of any other @expect:  \\* @expect undecided";
 
     ModelOutcome(
             Model model,
@@ -137,14 +137,9 @@ public record ModelOutcome(
         List<String> found = new ArrayList<>();
         if (!result.property().equals(expected.violates())) {
             found.add("expected " + words(expected.violates()) + ", found " + words(result.property()));
-        } else if (expected.extent() == Extent.UNDECIDED) {
-            if (result.details().unchecked().isEmpty()) {
-                found.add("expected undecided, but nothing is left unchecked");
-            }
-            compare("expected %,d distinct states, found %,d", expected.distinct(), result.distinct(), found);
         } else if (result.verdict() == Verdict.TESTED) {
             // The numbers of a sample depend on the version of TLC.
-            if (expected.extent() != Extent.TESTED) {
+            if (expected.extent() == Extent.VERIFIED) {
                 found.add("expected verified, but it is only tested");
             }
         } else {

@@ -118,8 +118,11 @@ public final class FolderChecks {
         selected.stream()
                 .filter(file -> !named.contains(file))
                 .map(file -> file.resolveSibling(FaultsFile.NAME))
-                .filter(Files::exists)
+                .filter(file ->
+                        Files.exists(file) && TextFile.readLeniently(file).contains("violates:"))
                 .forEach(file -> unchecked.put(relative(file), "its models, because they need --home"));
+        SpecFolder.hidden(given)
+                .forEach(folder -> skipped.put(relative(folder) + "/", "it is hidden; name it to check it"));
         unchecked.putAll(SpecFolder.embedded(given));
         if (models.isEmpty()) {
             throw new BadInputException(given.get(0) + ": every model "
@@ -188,11 +191,12 @@ public final class FolderChecks {
         while (!taken.add(spec + "/" + file.getFileName())) {
             spec += "+";
         }
+        Extent accepted = tags.get("expect").equals(Optional.of("undecided")) ? Extent.UNDECIDED : Extent.VERIFIED;
+        // Without a number of states, that tag was written by hand, and does not make the other models need results.
         boolean isRecorded = !recording
-                && tags.hasResult()
+                && (accepted == Extent.UNDECIDED ? tags.get("distinct").isPresent() : tags.hasResult())
                 && setting.checks().tlc().simulation().isEmpty();
         Path module = found.module().orElse(file);
-        Extent accepted = tags.get("expect").equals(Optional.of("undecided")) ? Extent.UNDECIDED : Extent.VERIFIED;
         Model model =
                 ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.of(accepted));
         models.add(model);

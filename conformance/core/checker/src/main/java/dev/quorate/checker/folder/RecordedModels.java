@@ -22,20 +22,29 @@ record RecordedModels(Path file) {
     private static final String HEADER =
             "# Written by `quorate check --record`. A check fails if one of these models is gone.";
 
-    /** The list into which a folder, module or configuration is recorded. Its path is absolute. */
+    /** The list into which a folder, module or configuration is recorded: the highest above it, or else a new one. */
     static RecordedModels of(Path named) {
-        return new RecordedModels(folderOf(named).resolve(NAME));
+        return new RecordedModels(above(named)
+                .reduce((_, higher) -> higher)
+                .orElse(folderOf(named).resolve(NAME)));
     }
 
-    /** All lists that may have models of a folder, module or configuration: those above it, and those below a folder. */
+    /** All lists that may have models of a folder, module or configuration. Its path is absolute. */
     static Stream<RecordedModels> around(Path named) {
-        Stream<Path> above = Stream.iterate(folderOf(named), Objects::nonNull, Path::getParent)
-                .map(folder -> folder.resolve(NAME));
-        List<Path> below = Files.isDirectory(named) ? Folders.files(named, Integer.MAX_VALUE) : List.of();
-        return Stream.concat(above, below.stream())
-                .filter(file -> file.endsWith(NAME) && Files.isRegularFile(file))
+        Stream<Path> below = Files.isDirectory(named) ? Folders.files(named) : Stream.empty();
+        return Stream.concat(above(named), below.filter(file -> file.endsWith(NAME)))
                 .distinct()
                 .map(RecordedModels::new);
+    }
+
+    /** The search ends at the root of a Git repository, because a list further up would not be committed. */
+    private static Stream<Path> above(Path named) {
+        return Stream.iterate(
+                        folderOf(named),
+                        Objects::nonNull,
+                        at -> Files.exists(at.resolve(".git")) ? null : at.getParent())
+                .map(folder -> folder.resolve(NAME))
+                .filter(Files::exists);
     }
 
     private static Path folderOf(Path named) {

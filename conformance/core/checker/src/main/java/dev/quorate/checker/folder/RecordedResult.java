@@ -98,7 +98,7 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
         boolean hasLength = !result.trace().isEmpty() && result.loop().isEmpty() && isShortest(outcome);
         return new Expectation(
                 result.property(),
-                !result.details().unchecked().isEmpty()
+                outcome.model().expectation().extent() == Extent.UNDECIDED
                         ? Extent.UNDECIDED
                         : result.verdict() == Verdict.TESTED ? Extent.TESTED : Extent.VERIFIED,
                 isComplete ? OptionalLong.of(result.distinct()) : OptionalLong.empty(),

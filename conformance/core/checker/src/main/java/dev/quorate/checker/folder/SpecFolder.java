@@ -12,7 +12,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -92,29 +91,40 @@ public final class SpecFolder {
     }
 
     private static Stream<Configuration> near(Path module) {
-        return inFolder(module.getParent(), DEPTH_OF_MODULE).stream();
+        return inFolder(module.getParent(), Folders.readableFiles(module.getParent(), DEPTH_OF_MODULE)).stream();
     }
 
-    /** Whether there is a module in a folder or below it. */
-    public static boolean hasModules(Path folder) {
-        File[] entries = Folders.isOwn(folder) ? null : folder.toFile().listFiles();
-        return Stream.ofNullable(entries)
-                .flatMap(Stream::of)
-                .map(File::toPath)
-                .anyMatch(
-                        file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) ? hasModules(file) : isModule(file));
+    /** Whether there is a module or a configuration in a folder or below it. */
+    public static boolean hasSpecs(Path folder) {
+        return Files.isDirectory(folder)
+                && !Folders.isOwn(folder)
+                && Files.isReadable(folder)
+                && Folders.readableFiles(folder, Integer.MAX_VALUE)
+                        .anyMatch(file -> isModule(file) || (name(file).endsWith(".cfg") && isForTlc(file)));
+    }
+
+    /** The hidden folders with specs below these folders. */
+    static Stream<Path> hidden(List<Path> given) {
+        return given.stream()
+                .filter(Files::isDirectory)
+                .flatMap(Folders::files)
+                .filter(file -> Folders.isHidden(file) && hasSpecs(file));
     }
 
     /** The official TLC allows a configuration in the text of a module. Says for each such module what stays unchecked. */
     public static Map<Path, String> embedded(List<Path> given) {
         return given.stream()
                 .map(Library::absolute)
-                .flatMap(path ->
-                        Files.isDirectory(path) ? Folders.files(path, Integer.MAX_VALUE).stream() : Stream.of(path))
+                .flatMap(path -> Files.isDirectory(path) ? Folders.files(path) : Stream.of(path))
                 .filter(file -> isModule(file) && Files.isRegularFile(file) && Files.isReadable(file))
-                .filter(file -> EMBEDDED.matcher(TextFile.readLeniently(file)).find())
+                .filter(file -> hasOwnConfiguration(TextFile.readLeniently(file)))
                 .distinct()
                 .collect(Collectors.toMap(Folders::relative, _ -> "its CONFIG; move that into a .cfg file"));
+    }
+
+    /** After a violation, the official TLC leaves a module with a configuration that only replays it. */
+    private static boolean hasOwnConfiguration(String module) {
+        return EMBEDDED.matcher(module).find() && !module.contains("_TETrace");
     }
 
     /** The TLA+ Toolbox copies a spec's modules to {@code Spec.toolbox/Model_1} whenever it runs that model. It writes MC itself. */
@@ -152,7 +162,7 @@ public final class SpecFolder {
         if (!Files.exists(path)) {
             throw new BadInputException(given + ": there is no such file");
         } else if (Files.isDirectory(path)) {
-            List<Configuration> found = inFolder(path, Integer.MAX_VALUE);
+            List<Configuration> found = inFolder(path, Folders.files(path));
             if (found.isEmpty()) {
                 throw new BadInputException(
                         given + ": no TLA+ models here; expected modules such as Clock.tla, and for each"
@@ -174,8 +184,10 @@ public final class SpecFolder {
         return beside.stream().filter(each -> each.mayBelongTo(path)).toList();
     }
 
-    private static List<Configuration> inFolder(Path root, int depth) {
-        List<Path> files = Folders.files(root, depth);
+    private static List<Configuration> inFolder(Path root, Stream<Path> all) {
+        // Emacs marks a file that it edits with a hidden link that leads nowhere.
+        List<Path> files = all.filter(file -> Files.isRegularFile(file) || !Folders.isHidden(file))
+                .toList();
         Set<Path> withModules =
                 files.stream().filter(SpecFolder::isModule).map(Path::getParent).collect(Collectors.toSet());
         return files.stream()

@@ -36,7 +36,7 @@ public record Expectation(
         VERIFIED,
         /** The search is only a sample. */
         TESTED,
-        /** The search ends, but cannot check something that the model asks for. */
+        /** A search that ends may leave unchecked something that the model asks for. */
         UNDECIDED
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Names, lists, measures and deletes folders. */
@@ -30,26 +31,42 @@ public final class Folders {
     }
 
     /**
-     * The files in a folder and below it, sorted by name. Links are followed, unless they lead back up. If Quorate itself
-     * lies below the folder, its files are not the user's, and are left out.
+     * The files in a folder and below it, sorted by name. Links are followed, unless they lead back up. Two kinds of
+     * folders are listed but not entered, because their files are not the user's: hidden ones, in which Git and editors keep
+     * copies, and Quorate's own.
      *
-     * @param depth 1 for the folder itself, 2 for the folders in it, and so on
      * @throws UncheckedIOException if a folder cannot be listed
      */
-    public static List<Path> files(Path folder, int depth) {
-        return files(folder, depth, List.of()).toList();
+    public static Stream<Path> files(Path folder) {
+        return files(folder, _ -> true, List.of());
     }
 
-    private static Stream<Path> files(Path folder, int depth, List<Path> above) {
+    /**
+     * The same for a folder that the user has not named. It leaves out the folders that cannot be listed.
+     *
+     * @param depth 1 for the folder itself, 2 for the folders in it, and so on
+     */
+    public static Stream<Path> readableFiles(Path folder, int depth) {
+        return files(
+                folder,
+                below -> Files.isReadable(below) && folder.relativize(below).getNameCount() < depth,
+                List.of());
+    }
+
+    private static Stream<Path> files(Path folder, Predicate<Path> isWanted, List<Path> above) {
         Path real = Project.real(folder);
-        if (depth == 0
-                || above.stream().anyMatch(each -> each.startsWith(real))
-                || (!above.isEmpty() && isOwn(folder))) {
+        if (above.stream().anyMatch(each -> each.startsWith(real))) {
             return Stream.empty();
         }
         List<Path> way = Stream.concat(above.stream(), Stream.of(real)).toList();
         return Catalog.list(folder).stream()
-                .flatMap(file -> Files.isDirectory(file) ? files(file, depth - 1, way) : Stream.of(file));
+                .flatMap(file -> Files.isDirectory(file) && !isHidden(file) && !isOwn(file) && isWanted.test(file)
+                        ? files(file, isWanted, way)
+                        : Stream.of(file));
+    }
+
+    public static boolean isHidden(Path file) {
+        return String.valueOf(file.getFileName()).startsWith(".");
     }
 
     /** The size of all files in a folder, in bytes. Files that are deleted meanwhile do not count. */

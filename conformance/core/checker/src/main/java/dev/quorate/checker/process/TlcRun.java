@@ -214,7 +214,7 @@ public final class TlcRun {
                 ? output.stopped(whyStopped(), time)
                 : output.result(model, modules, options, status, time);
         boolean holds = List.of(Verdict.VERIFIED, Verdict.TESTED).contains(result.verdict());
-        boolean isWholeCheck = options.simulation().isEmpty() && mostStates == Long.MAX_VALUE && !seeksFairBehaviour;
+        boolean isWholeCheck = mostStates == Long.MAX_VALUE && !seeksFairBehaviour;
         return holds && isWholeCheck && output.checksLiveness() ? withFairBehaviour(result) : result;
     }
 

@@ -41,7 +41,7 @@ public record TlcResult(
 
     /** Why liveness is not checked if the model has no fair behaviour: each such property would hold. */
     public static final String NO_FAIR_BEHAVIOUR =
-            "liveness, because no behaviour of the model is fair. A CONSTRAINT cuts them all off, or a WF or SF cannot be met";
+            "liveness, because no fair behaviour was found. A CONSTRAINT may cut them off, or a WF or SF cannot be met";
 
     /** TLC's exit status for an invalid configuration. */
     private static final int CONFIGURATION_ERROR = 151;

@@ -65,9 +65,7 @@ public record Traces(Path root) {
         } else if (!Files.isDirectory(path)) {
             throw new BadInputException(path + ": there is no such trace");
         }
-        List<Path> files = Folders.files(path, Integer.MAX_VALUE).stream()
-                .filter(Traces::isTrace)
-                .toList();
+        List<Path> files = Folders.files(path).filter(Traces::isTrace).toList();
         if (files.isEmpty()) {
             throw new BadInputException(path + ": there are no traces here (*" + SUFFIX + ")");
         }

@@ -7,7 +7,6 @@ import dev.quorate.histories.Consistency;
 import dev.quorate.histories.History;
 import dev.quorate.histories.HistoryReport;
 import dev.quorate.histories.ObjectReport;
-import dev.quorate.histories.Outcome;
 import dev.quorate.histories.Verdict;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +20,15 @@ public final class HistoryVerdicts {
     /** The status for a history. */
     public static Status status(HistoryReport report) {
         return switch (report.verdict()) {
-            case YES -> unchecked(report.history()).isPresent() ? Status.UNDECIDED : Status.OK;
+            case YES -> Status.OK;
             case NO -> Status.FAILED;
             case UNKNOWN -> Status.UNDECIDED;
         };
     }
 
-    /** The line for a history in which nothing has succeeded. A service that does nothing would pass it. */
+    /** The line for a history in which nothing has succeeded. */
     public static Optional<String> unchecked(History history) {
-        return history.operations().stream().noneMatch(each -> each.outcome() == Outcome.OK)
-                ? Optional.of(NO_SUCCESS)
-                : Optional.empty();
+        return history.hasSuccess() ? Optional.empty() : Optional.of(NO_SUCCESS);
     }
 
     /** The failure of an object of a history that does not pass the check. */

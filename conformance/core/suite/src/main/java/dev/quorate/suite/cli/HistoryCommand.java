@@ -306,7 +306,9 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     }
 
     private static List<Path> files(Path path) {
-        List<Path> files = Files.isDirectory(path) ? Folders.files(path, Integer.MAX_VALUE) : List.of(path);
+        List<Path> files = Files.isDirectory(path)
+                ? Folders.files(path).filter(Files::isRegularFile).toList()
+                : List.of(path);
         if (files.isEmpty()) {
             throw new BadInputException(path + ": this folder contains no files");
         }

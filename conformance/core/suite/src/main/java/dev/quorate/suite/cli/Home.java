@@ -44,7 +44,7 @@ public final class Home {
             return List.of();
         } else if (names.isEmpty()) {
             Path here = Path.of(".");
-            return !isOwn(here) && SpecFolder.hasModules(here) ? List.of(here) : List.of();
+            return !isOwn(here) && SpecFolder.hasSpecs(here) ? List.of(here) : List.of();
         }
         List<Path> files =
                 names.stream().flatMap(name -> filesOf(name).stream()).toList();
@@ -71,7 +71,7 @@ public final class Home {
                 .filter(Files::exists)
                 .findFirst();
         if (completed.isPresent()) {
-            return SpecFolder.hasModules(given) ? List.of(completed.get(), given) : List.of(completed.get());
+            return SpecFolder.hasSpecs(given) ? List.of(completed.get(), given) : List.of(completed.get());
         }
         return name.matches(Inputs.SPECS) || (!name.isEmpty() && Files.exists(given)) ? List.of(given) : List.of();
     }
@@ -93,7 +93,7 @@ public final class Home {
     static void refuseUsersSpec(String name) {
         filesOf(name).stream()
                 .filter(file -> !isOwn(file))
-                .filter(file -> file.toString().matches(Inputs.SPECS) || SpecFolder.hasModules(file))
+                .filter(file -> file.toString().matches(Inputs.SPECS) || SpecFolder.hasSpecs(file))
                 .findFirst()
                 .ifPresent(file -> {
                     throw new BadInputException(

@@ -283,7 +283,7 @@ public final class ResultOf {
     /** The result of a history. It does not keep the operations, so a folder of histories may be larger than memory. */
     public static Result history(HistoryReport report, Consistency consistency, List<String> problems) {
         String found = switch (report.verdict()) {
-            case YES -> HistoryVerdicts.unchecked(report.history()).isEmpty() ? consistency.adjective() : "UNKNOWN";
+            case YES -> consistency.adjective();
             case NO -> "NOT " + consistency.adjective();
             case UNKNOWN -> "UNKNOWN";
         };

@@ -26,7 +26,7 @@ class UndecidedTest {
             Impossible == Init /\\ [][Next]_n /\\ WF_n(n' = 7)
             """;
     private static final String TYPED = "INIT Init NEXT Next INVARIANT Typed\n";
-    private static final String NO_FAIR = "not checked: liveness, because no behaviour of the model is fair";
+    private static final String NO_FAIR = "not checked: liveness, because no fair behaviour was found";
 
     private final SpecSandbox box;
 
@@ -56,12 +56,18 @@ class UndecidedTest {
         String model = "PROPERTY Returns SPECIFICATION Fair CONSTRAINT ";
         box.model(COUNTER, model + "Small").check("--record").assertEnds(3, NO_FAIR);
         assertFalse(Files.readString(box.folder().resolve("specs/S.cfg")).contains("@expect"));
+        box.write("specs/S_other.cfg", TYPED);
+        box.model(COUNTER, model + "Small \\* @expect undecided").check().assertEnds(0, NO_FAIR, "2 of 2");
         box.model(COUNTER, model + "Small \\* @expect undecided")
                 .check("--record")
                 .assertEnds(0, NO_FAIR);
         box.check().assertEnds(0, NO_FAIR);
         box.check().assertEnds(0, NO_FAIR);
-        box.model(COUNTER, model + "Typed \\* @expect undecided").check().assertEnds(1, "nothing is left unchecked");
+        box.model(COUNTER, model + "Typed \\* @expect undecided")
+                .check("--record")
+                .assertEnds(0, "checked: Returns");
+        assertTrue(
+                Files.readString(box.folder().resolve("specs/S.cfg")).contains("@expect undecided\n\\* @distinct 4"));
     }
 
     @Tag("long")
@@ -73,8 +79,8 @@ class UndecidedTest {
     }
 
     @Test
-    void invariantsWithoutAStateAreUndecided() {
-        box.model(COUNTER.replace("n = 0  Next", "n \\in {}  Next"), TYPED)
+    void aModelWithoutAStateIsUndecided() {
+        box.model(COUNTER.replace("n = 0  Next", "n \\in {}  Next"), "INIT Init NEXT Next")
                 .check()
                 .assertEnds(3, "no initial state");
     }
@@ -91,9 +97,10 @@ class UndecidedTest {
 
     @Test
     void aRecordedModelThatIsGoneIsUndecided() throws IOException {
-        box.write("specs/models/S_deep.cfg", TYPED);
         Path beside = box.write("specs/S_other.cfg", TYPED);
-        box.check("--record").assertEnds(0, "3 of 3");
+        box.check("--record").assertEnds(0, "2 of 2");
+        box.write("specs/models/S_deep.cfg", TYPED);
+        check("specs/models", "--record").assertEnds(0, "1 of 1");
         Folders.delete(box.folder().resolve("specs/models"));
         box.check().assertEnds(3, "S_deep.cfg: not checked", "2 of 3");
         box.check("--record").assertEnds(0, "2 of 2");
@@ -120,11 +127,23 @@ class UndecidedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"models", ".hidden", "target", "S_SnapShot_1"})
+    @ValueSource(strings = {"models", "target", "S_SnapShot_1"})
     void aFolderIncludesThoseBelowIt(String name) {
         box.write("specs/" + name + "/S_strict.cfg", "INIT Init NEXT Next INVARIANT Small");
         box.check().assertEnds(1, "violates Small", "1 of 2");
         check("specs/S.tla").assertEnds(1, "violates Small", "1 of 2");
+    }
+
+    @Test
+    void whatToolsLeaveBehindIsNotAskedFor() throws IOException {
+        box.write("specs/.history/S.cfg", "INIT Init NEXT Next INVARIANT Small");
+        box.write(
+                "specs/S_TTrace_1.tla",
+                "---- MODULE S_TTrace_1 ----\nT == _TETrace\n====\n---- CONFIG S_TTrace_1 ----\n====");
+        box.write("specs/faults.yaml", "chaos: true");
+        Files.createSymbolicLink(box.folder().resolve("specs/.#S.cfg"), Path.of("somebody.123"));
+        box.check().assertEnds(0, "1 of 1", ".history/ is skipped: it is hidden");
+        check("specs/.history").assertEnds(1, "violates Small");
     }
 
     @Test
@@ -164,7 +183,8 @@ class UndecidedTest {
         box.write("mine/raft.cfg", "INIT Init NEXT Next INVARIANT Small");
         Path mine = box.folder().resolve("mine");
         box.checkIn(mine, Map.of(), List.of("raft")).assertEnds(1, "violates Small");
-        box.checkIn(mine, Map.of(), List.of()).assertEnds(1, "violates Small");
+        Path models = box.write("mine/models/raft_deep.cfg", TYPED).getParent();
+        box.checkIn(models, Map.of(), List.of()).assertEnds(0, "raft_deep", "1 of 1");
         Run.of(Run.inNewJvm(Quorate.class, "conform", "raft").directory(mine.toFile()))
                 .assertEnds(2, "raft means your raft.tla");
     }

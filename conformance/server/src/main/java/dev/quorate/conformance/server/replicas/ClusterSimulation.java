@@ -171,7 +171,8 @@ public final class ClusterSimulation {
             failure = report.wrong().stream()
                     .findFirst()
                     .map(object -> HistoryVerdicts.failure(object, Consistency.LINEARIZABLE));
-            isDecided = report.verdict() != Verdict.UNKNOWN;
+            // One short run may have no success. That servers answer at all is the property Progress.
+            isDecided = report.verdict() != Verdict.UNKNOWN || report.wrong().isEmpty();
         } catch (Violation e) {
             failure = Optional.of(e.failure());
         } catch (RuntimeException e) {
