@@ -14,12 +14,15 @@ jobs:
       LANG: C.UTF-8
       # The cache looks in HOME, but Maven downloads into the home folder of root.
       HOME: /root
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git gpg gpg-agent procps unzip
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git gpg gpg-agent libatomic1 procps unzip
       - uses: actions/checkout@v7.0.1
       - run: git config --global --add safe.directory "$PWD"
       - uses: ./.github/actions/java
+      - uses: actions/setup-node@v7.0.0
+        with:
+          node-version: 26
       - run: .ci/run
 
   # The README's two commands, as a user runs them.
