@@ -84,6 +84,12 @@
     <!-- The first of the three tiers of tests, which .github/CONTRIBUTING.md describes. Profiles choose the others. -->
     <surefire.groups>any() | none()</surefire.groups>
     <surefire.excludedGroups>long | full | soak</surefire.excludedGroups>
+    <!-- The classes with tests. .ci/full chooses those of one part. -->
+    <quorate.classes>**/*Test.java,**/*Properties.java</quorate.classes>
+    <!-- CI tests two modules at a time, most of them in one JVM. Classes in two JVMs need their own ports and folders. -->
+    <forkCount>1</forkCount>
+    <!-- What servers log and properties tried: in target/surefire-reports, beside what failed. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Whether tests with the tag "sized" run at their full size. -->
     <quorate.full>false</quorate.full>
     <!-- For PropertySeeds: the seed of jqwik's properties, a factor for their tries, and the option for this tier. -->
@@ -93,6 +99,8 @@
     <!-- The JavaScript of the course and the jar for Spark take long. Only later tiers and the launcher build them. -->
     <javascript.phase>none</javascript.phase>
     <bundle.phase>none</bundle.phase>
+    <!-- So does the shaded jar of the JUnit extension. The first tier does not need it, but `mvn install` does. -->
+    <shade.phase>install</shade.phase>
     <!-- The profile "lint" changes the first four. javac ignores an option -XD that it does not know. -->
     <lint.compiler>javac</lint.compiler>
     <lint.nullness>-XDnone</lint.nullness>
@@ -403,12 +411,6 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Later versions warn at each use of bsh-property. -->
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.8.0</version>
-        </plugin>
-        <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -479,14 +481,16 @@
           <version>3.7.0</version>
           <configuration>
             <includes>
-              <include>**/*Test.java</include>
-              <include>**/*Properties.java</include>
+              <include>${quorate.classes}</include>
             </includes>
             <groups>${surefire.groups}</groups>
             <excludedGroups>${surefire.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <!-- Two JVMs would overwrite each other's record of failures. A failed property prints its seed. -->
               <jqwik.database/>
+              <jqwik.reporting.onlyFailures>true</jqwik.reporting.onlyFailures>
+              <!-- Our rules go by the names of packages and classes. Reading all libraries would take most of their time. -->
+              <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
               <quorate.full>${quorate.full}</quorate.full>
               <quorate.seed>${quorate.seed}</quorate.seed>
               <quorate.tries>${quorate.tries}</quorate.tries>
@@ -498,10 +502,6 @@
             <environmentVariables>
               <LANGUAGE>C</LANGUAGE>
             </environmentVariables>
-            <!-- Test classes run side by side in two JVMs: each needs its own ports and folders. -->
-            <forkCount>2</forkCount>
-            <!-- What servers log and properties tried: in target/surefire-reports, beside what failed. -->
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
         <plugin>
@@ -596,10 +596,10 @@
       <properties>
         <surefire.groups>long</surefire.groups>
         <surefire.excludedGroups>full | soak</surefire.excludedGroups>
-        <quorate.seed>new</quorate.seed>
         <quorate.tier>-Plong</quorate.tier>
         <javascript.phase>process-classes</javascript.phase>
         <bundle.phase>package</bundle.phase>
+        <shade.phase>package</shade.phase>
       </properties>
     </profile>
     <profile>
@@ -608,11 +608,12 @@
       <properties>
         <surefire.groups>full</surefire.groups>
         <surefire.excludedGroups/>
-        <quorate.full>true</quorate.full>
         <quorate.seed>new</quorate.seed>
         <quorate.tier>-Pfull</quorate.tier>
+        <forkCount>2</forkCount>
         <javascript.phase>process-classes</javascript.phase>
         <bundle.phase>package</bundle.phase>
+        <shade.phase>package</shade.phase>
         <!-- These tests compute for minutes, so the optimizing compiler is worth its time. -->
         <surefire.jvm>-XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow</surefire.jvm>
       </properties>
@@ -622,13 +623,27 @@
       <id>soak</id>
       <properties>
         <surefire.groups>soak | sized</surefire.groups>
-        <surefire.excludedGroups>full</surefire.excludedGroups>
+        <surefire.excludedGroups>full &amp; !sized</surefire.excludedGroups>
         <quorate.full>true</quorate.full>
         <quorate.seed>new</quorate.seed>
         <quorate.tier>-Psoak</quorate.tier>
+        <forkCount>2</forkCount>
         <javascript.phase>process-classes</javascript.phase>
         <bundle.phase>package</bundle.phase>
+        <shade.phase>package</shade.phase>
         <surefire.jvm>-XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow</surefire.jvm>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Tests that the command line chooses by a tag, as the README does, print what they have checked. -->
+      <id>chosen</id>
+      <activation>
+        <property>
+          <name>surefire.groups</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
@@ -746,6 +761,7 @@
       <properties>
         <javascript.phase>process-classes</javascript.phase>
         <bundle.phase>package</bundle.phase>
+        <shade.phase>package</shade.phase>
       </properties>
     </profile>
     <profile>
@@ -807,115 +823,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-        <plugins>
-          <plugin>
-            <!--
-              Maven skips the modules that depend on a failed one, even with fail-at-end. So in "mvn verify", a module
-              leaves its failed tests to the last modules that depend on it, and those fail in its place.
-              A JVM that Surefire ends at a timeout leaves no report. So set a timeout only by surefire.timeout.
-            -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>defer-failed-tests</id>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source><![CDATA[
-                    goals = String.join(" ", session.getGoals());
-                    // The adapters of the judge do not inherit from this file, so they would report nothing.
-                    isLast = true;
-                    for (module : session.getProjectDependencyGraph().getDownstreamProjects(project, false)) {
-                      isLast = isLast && !module.getProperties().containsKey("quorate.seed");
-                    }
-                    project.getProperties().setProperty("quorate.last", String.valueOf(isLast));
-                    hasTimeout = session.getSystemProperties().containsKey("surefire.timeout")
-                        || session.getUserProperties().containsKey("surefire.timeout")
-                        || project.getProperties().containsKey("surefire.timeout");
-                    if (goals.matches("(clean )?verify") && !hasTimeout && !isLast) {
-                      project.getProperties().setProperty("maven.test.failure.ignore", "true");
-                    }
-                  ]]></source>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- With -Dalone, the modules that -am adds to those of -pl are built, but not tested. -->
-                <id>test-alone</id>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source><![CDATA[
-                    names = session.getRequest().getSelectedProjects();
-                    isTested = names.isEmpty() || !session.getUserProperties().containsKey("alone");
-                    for (name : names) {
-                      folder = new File(session.getRequest().getBaseDirectory(), name).getCanonicalFile();
-                      isTested = isTested || name.endsWith(":" + project.getArtifactId())
-                          || folder.equals(project.getBasedir().getCanonicalFile());
-                    }
-                    if (!isTested) {
-                      project.getProperties().setProperty("skipTests", "true");
-                    }
-                  ]]></source>
-                </configuration>
-              </execution>
-              <execution>
-                <id>report-failed-tests</id>
-                <phase>post-integration-test</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source><![CDATA[
-                    graph = session.getProjectDependencyGraph();
-                    isLast = "true".equals(project.getProperties().getProperty("quorate.last"));
-                    failed = new TreeSet();
-                    for (module : isLast ? graph.getUpstreamProjects(project, true) : new ArrayList()) {
-                      reports = new File(module.getBuild().getDirectory(), "surefire-reports");
-                      for (report : reports.exists() ? reports.listFiles() : new File[0]) {
-                        if (report.getName().endsWith(".xml") && report.lastModified() >= session.getStartTime().getTime()) {
-                          text = new String(java.nio.file.Files.readAllBytes(report.toPath()), "UTF-8");
-                          if (java.util.regex.Pattern.compile("<testsuite [^>]* (failures|errors|flakes)=\"[1-9]").matcher(text).find()) {
-                            failed.add(report.getName().replaceAll("^TEST-|.xml$", "") + " in " + module.getArtifactId());
-                          }
-                        }
-                      }
-                    }
-                    project.getProperties().setProperty("quorate.failed", failed.isEmpty() ? "none" : failed.toString());
-                  ]]></source>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>earlier-tests</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <skip>false</skip>
-                  <fail>true</fail>
-                  <ignoreCache>true</ignoreCache>
-                  <rules>
-                    <requireProperty>
-                      <property>quorate.failed</property>
-                      <regex>none</regex>
-                      <regexMessage>Tests of earlier modules have failed; see above: ${quorate.failed}</regexMessage>
-                    </requireProperty>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
   </profiles>

@@ -118,6 +118,8 @@
             <!-- JMH fails in a module without the wanted benchmark. So it skips those that are only built for others. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
+            <!-- Later versions warn at each use of bsh-property. -->
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>only-the-named-module</id>

@@ -56,6 +56,7 @@
         <executions>
           <execution>
             <id>shade</id>
+            <phase>${shade.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -155,6 +156,22 @@
                 </transformer>
               </transformers>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The default execution would come first in its phase, and install the jar before it is shaded. -->
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install-shaded</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

@@ -156,6 +156,8 @@
           <execution>
             <id>default-test</id>
             <configuration>
+              <!-- Many of these tests wait for timeouts. -->
+              <forkCount>2</forkCount>
               <groups>!races &amp; (${surefire.groups})</groups>
             </configuration>
           </execution>
@@ -179,7 +181,8 @@
 
   <profiles>
     <profile>
-      <id>long</id>
+      <!-- For `.ci/full server`. -->
+      <id>record-mutants</id>
       <build>
         <plugins>
           <plugin>

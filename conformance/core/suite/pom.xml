@@ -69,6 +69,13 @@
 
   <profiles>
     <profile>
+      <!-- All parts wait for this module, so it has both cores. -->
+      <id>long</id>
+      <properties>
+        <forkCount>2</forkCount>
+      </properties>
+    </profile>
+    <profile>
       <id>tests</id>
       <activation>
         <property>

@@ -35,8 +35,6 @@
             <include>org/apache/zookeeper/test/StatTest.java</include>
             <include>org/apache/zookeeper/test/WatcherFuncTest.java</include>
           </includes>
-          <!-- These tests mostly sleep. -->
-          <forkCount>6</forkCount>
           <systemPropertyVariables>
             <!-- Some tests compare what is printed. -->
             <org.slf4j.simpleLogger.defaultLogLevel>error</org.slf4j.simpleLogger.defaultLogLevel>
@@ -53,6 +51,8 @@
       <id>full</id>
       <properties>
         <surefire.groups>full | none()</surefire.groups>
+        <!-- These tests mostly sleep. -->
+        <forkCount>6</forkCount>
       </properties>
       <build>
         <plugins>
