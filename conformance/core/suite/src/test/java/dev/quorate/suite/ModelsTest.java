@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Size;
 import dev.quorate.checker.tlc.TlcOptions;
@@ -38,14 +39,20 @@ public class ModelsTest {
 
     @Tag("long")
     @TestFactory
-    protected Stream<DynamicTest> everySmallOrModestModelHasItsExpectedResult() {
-        return haveTheirExpectedResults(model -> model.size().compareTo(Size.MODEST) <= 0);
+    protected Stream<DynamicTest> everyQuickModelHasItsExpectedResult() {
+        return haveTheirExpectedResults(ModelsTest::isInCi);
     }
 
     @Tag("full")
     @TestFactory
-    protected Stream<DynamicTest> everyMediumModelHasItsExpectedResult() {
-        return haveTheirExpectedResults(model -> model.size() == Size.MEDIUM);
+    protected Stream<DynamicTest> everyOtherMediumModelHasItsExpectedResult() {
+        return haveTheirExpectedResults(model -> model.size() == Size.MEDIUM && !isInCi(model));
+    }
+
+    /** A model that must fail ends at its violation. So its number of states decides, whatever its size tag says. */
+    private static boolean isInCi(Model model) {
+        Expectation expected = model.expectation();
+        return model.size().compareTo(Size.MODEST) <= 0 || (expected.violates().isPresent() && expected.isQuick());
     }
 
     /** Checks the chosen models in parallel, and then reports the result of each one as a test. */
@@ -66,7 +73,7 @@ public class ModelsTest {
                                 () -> outcome.model() + ": " + String.join("\n", outcome.problems()))));
     }
 
-    /** Without this, only the last tier would notice that the trace of a medium model is missing. */
+    /** Without this, only a later tier would notice that the trace of a model is missing. */
     @Test
     protected void everyCounterexampleOfAProtocolIsCommitted() {
         assertEquals(
@@ -100,15 +107,15 @@ public class ModelsTest {
 
     /**
      * Checks the smallest model of each spec with the engine and with TLC. If the spec has Java code, compares the
-     * results of {@code conform}, too. TLC is slow, so CI takes only the three textbook protocols and one state machine.
+     * results of {@code conform}, too. TLC is slow, so only the soak test takes more than four specs.
      */
-    @Tag("long")
+    @Tag("full")
     @Tag("sized")
     @TestFactory
     protected Stream<DynamicTest> theEngineFindsWhatTlcFinds() {
-        Set<String> inCi = Set.of("multi-paxos", "raft", "zab", "sessions");
+        Set<String> few = Set.of("multi-paxos", "raft", "zab", "sessions");
         List<Model> smallest = specs().stream()
-                .filter(spec -> Boolean.getBoolean("quorate.full") || inCi.contains(spec))
+                .filter(spec -> Boolean.getBoolean("quorate.full") || few.contains(spec))
                 .map(spec -> Repository.CATALOG.select(List.of(spec), Size.SMALL).stream()
                         .filter(model -> model.spec().equals(spec))
                         .filter(model -> model.expectation().violates().isEmpty())
