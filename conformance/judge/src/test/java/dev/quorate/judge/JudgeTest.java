@@ -97,6 +97,7 @@ class JudgeTest {
         assertTrue(text.toString().contains(part), text.toString());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(Delivery.class)
     void aCorrectRaftPassesOnANetworkThatKeepsItsPromises(Delivery delivery) {
@@ -186,7 +187,7 @@ class JudgeTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aConsequenceComesAfterItsCause() {
         Judgement judgement = quick(ForgetfulVoter::new).steps(60_000).search();
         assertEquals(List.of("VoteOnDisk", "OneVote"), rules(judgement));
@@ -269,6 +270,7 @@ class JudgeTest {
         assertEquals(List.of("FreshReads"), rules(judgement));
     }
 
+    @Tag("long")
     @Test
     void equalSeedsGiveEqualSearches() {
         assertEquals(
@@ -288,7 +290,7 @@ class JudgeTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aStormOfMessagesEndsTheRun() throws IOException {
         Adapter.Factory echo = host -> new SmallRaft(host) {
             @Override
@@ -367,7 +369,7 @@ class JudgeTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aLeaderMayGoBackByOneEntryWithEachHeartbeat() throws IOException {
         Adapter.Factory slow = host -> new SmallRaft(host) {
             @Override
@@ -635,7 +637,7 @@ class JudgeTest {
                         .getMessage());
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(Delivery.class)
     void aWholeRunSurvivesBeingWrittenAndRead(Delivery delivery) {

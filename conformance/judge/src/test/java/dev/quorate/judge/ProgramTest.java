@@ -177,7 +177,7 @@ class ProgramTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void theExampleInPythonKeepsTheRules() {
         Judgement judgement = judge(20_000, "python3", EXAMPLE.toString());
         assertEquals(Status.OK, judgement.status(), judgement.toString());
@@ -212,7 +212,7 @@ class ProgramTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aSingleCommandMustBeAnswered() {
         assertEquals(
                 "after 400 ticks without faults or further commands, no client was told of success",
@@ -223,7 +223,7 @@ class ProgramTest {
                         .what());
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"RefusalConfirmsRead, ReadQuorum", "ReadsBeforeItLoads, FreshReads"})
     void aWrongReadIsFound(String name, String rule) {
@@ -242,7 +242,7 @@ class ProgramTest {
         return judge(steps, "python3", "src/test/resources/variants.py", EXAMPLE.toString(), name);
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         self.waiting.add(command)   | self.report("Succeeded", index=self.last_index(), command=command) | SuccessAfterCommit
@@ -263,7 +263,7 @@ class ProgramTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void theMistakeInTheReadmeIsFound() throws IOException {
         Path wrong = Files.writeString(
                 folder.resolve("raft.py"), Files.readString(EXAMPLE).replace(">= started", ">= started - 1"));

@@ -42,7 +42,7 @@ class RandomSpecsProperties {
         Folders.delete(folder);
     }
 
-    @Tag("long")
+    @Tag("full")
     @Property(tries = 10)
     void sparkAgreesWithOneMachine(@ForAll("specs") RandomSpec spec) {
         Task task = Searches.task(spec.write(folder), List.of(), MOST_STATES);

@@ -82,6 +82,7 @@ class SparkSearchTest {
     }
 
     /** An earlier sketch remembered which states it had sent. One repeated task made it lose a fifth of them. */
+    @Tag("full")
     @Test
     void tasksThatFailAtRandomPlacesLoseNoState() throws IOException {
         Task task = bits("TRUE");
@@ -100,6 +101,7 @@ class SparkSearchTest {
         assertEquals(Searches.onOneMachine(task), search(task));
     }
 
+    @Tag("full")
     @Test
     void aSearchContinuesWhereverItsDriverHasFailed() throws IOException {
         Task task = bits("on # 1..8");
@@ -140,6 +142,7 @@ class SparkSearchTest {
                 .startsWith("VIOLATED"));
     }
 
+    @Tag("full")
     @Test
     void aCheckpointOfAnotherVersionIsRefused() throws IOException {
         interrupt();
@@ -152,6 +155,7 @@ class SparkSearchTest {
                 .contains("version of Quorate"));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"prints", "states", "seen"})
     void aDamagedCheckpointGivesNoVerdict(String kind) throws IOException {
@@ -169,6 +173,7 @@ class SparkSearchTest {
     }
 
     /** The clients of cloud storage throw unchecked exceptions. */
+    @Tag("full")
     @Test
     void aFailureOfTheFileSystemIsNotTakenForAnErrorInTheModel() throws IOException {
         interrupt();
@@ -181,6 +186,7 @@ class SparkSearchTest {
         assertTrue(spark.search(bits("TRUE"), folder, false).note().contains("continued after level 3"));
     }
 
+    @Tag("full")
     @Test
     void theTasksOfASearchEndWithItsTimeLimit() throws Exception {
         Task task = bits("TRUE");
@@ -201,6 +207,7 @@ class SparkSearchTest {
         driver.join();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             x' = IF x = "" THEN CHOOSE s \\in {"a" \\o "z", "a" \\o "y"} : TRUE ELSE x | | it builds new strings

@@ -70,6 +70,7 @@ class JavadocTest {
         runTool("javac", List.of("-d", folder.toString(), "-cp", classPath(), source.toString()));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "toolkit, toolkit/Quorate",

@@ -22,12 +22,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 
 /** What clients see of each fault. The tests share a cluster, and some leave their faults behind. */
+@Tag("long")
 @Timeout(120)
 class FaultsTest {
     @RegisterExtension

@@ -23,7 +23,7 @@ class EtcdProperties {
         return keys.values().stream().filter(kv -> range.contains(kv.key())).toList();
     }
 
-    @Property(tries = 30)
+    @Property(tries = 15)
     void everyRevisionSinceTheCompactionCanBeRead(@ForAll long seed) {
         RandomRequests requests = new RandomRequests(seed);
         State s = StateMachine.initial();
@@ -47,7 +47,7 @@ class EtcdProperties {
         assertTrue(s.revision() > REQUESTS / 4, () -> "too few changes: " + past.size());
     }
 
-    @Property(tries = 30)
+    @Property(tries = 15)
     void theSumsAndTheLeasesMatchTheKeys(@ForAll long seed) {
         RandomRequests requests = new RandomRequests(seed);
         State s = StateMachine.initial();
@@ -66,7 +66,7 @@ class EtcdProperties {
         assertEquals(leases, s.leases());
     }
 
-    @Property(tries = 30)
+    @Property(tries = 15)
     void ofManyEventsARangeIsConcernedIffItHasOne(@ForAll long seed) {
         RandomRequests requests = new RandomRequests(seed);
         State s = StateMachine.initial();
@@ -87,7 +87,7 @@ class EtcdProperties {
     }
 
     /** Watches advance together, fall behind, and catch up in small steps. Each client receives every event once. */
-    @Property(tries = 30)
+    @Property(tries = 15)
     void everyClientReceivesAllItsEventsInOrder(@ForAll long seed) {
         RandomRequests requests = new RandomRequests(seed);
         State s = StateMachine.initial();

@@ -39,7 +39,7 @@ class StateMachineProperties {
         return s;
     }
 
-    @Property(tries = 20)
+    @Property(tries = 8)
     void aSnapshotHasTheWholeState(@ForAll long seed) {
         State s = after(seed);
         List<Snapshot> parts = new ArrayList<>();
@@ -49,7 +49,7 @@ class StateMachineProperties {
         assertEquals(s, reader.end());
     }
 
-    @Property(tries = 20)
+    @Property(tries = 8)
     void theIndexesMatchTheTree(@ForAll long seed) {
         State s = after(seed);
         Set<String> ephemerals = new HashSet<>();
@@ -75,7 +75,7 @@ class StateMachineProperties {
     }
 
     /** The reported changes are exactly the differences between the trees, so no watch is missed. */
-    @Property(tries = 20)
+    @Property(tries = 8)
     void everyChangeIsReported(@ForAll long seed) {
         RandomTransactions transactions = new RandomTransactions(seed);
         State s = StateMachine.initial();

@@ -63,7 +63,7 @@ class CutOffServerTest {
 
     private String address;
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aFollowerOfRaftSaysThatItHasNoLeader() throws Exception {
         check("raft", false);

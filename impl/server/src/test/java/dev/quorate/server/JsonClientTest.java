@@ -77,7 +77,7 @@ class JsonClientTest {
     }
 
     /** Another thread computes and prints such an answer. */
-    @Tag("long")
+    @Tag("full")
     @Test
     void itReadsManyKeysAtOnce() throws IOException {
         try (EtcdClient client = cluster.client()) {

@@ -201,6 +201,7 @@ class MembersTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void otherProtocolsRefuseToAddAndRemove(String protocol) throws IOException {

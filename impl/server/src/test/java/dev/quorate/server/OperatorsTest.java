@@ -168,6 +168,7 @@ class OperatorsTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRemovedServerIsNotEvenAClient(boolean servesZooKeeper) throws Exception {

@@ -70,6 +70,7 @@ class ReplacedDiskTest {
     }
 
     /** The second failure in the list of what was found: two disks, one after the other. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void theLastServerKeepsItsDataWhenTheDisksOfBothOthersWereEmptied(String protocol) throws IOException {
@@ -124,6 +125,7 @@ class ReplacedDiskTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aNewClusterIsFoundedWhenAllItsServersHaveAnswered(String protocol) throws IOException {
@@ -143,6 +145,7 @@ class ReplacedDiskTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"raft, 1", "raft, 3", "multi-paxos, 1", "zab, 1"})
     void theSameCommandsFoundNoSecondCluster(String protocol, int size) throws IOException {
@@ -198,7 +201,7 @@ class ReplacedDiskTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aReplacementNamesTheOneOfFiveThatItWaitsFor(String protocol) throws IOException {
@@ -231,7 +234,7 @@ class ReplacedDiskTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void twoOfFiveDisksAreReplacedTogether(String protocol) throws IOException {
@@ -268,6 +271,7 @@ class ReplacedDiskTest {
     }
 
     /** The first configuration makes server 1 a quorum. Under its old name, the empty server would elect itself. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theOnlyFounderOfAGrownClusterIsReplacedAndNothingIsLost(boolean withItsFirstCommand) throws IOException {
@@ -309,7 +313,7 @@ class ReplacedDiskTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aLearnerThatIsAwayIsNotPromoted() throws IOException {
         try (TestCluster cluster = TestCluster.of(1, folder);
                 AdminClient admin =

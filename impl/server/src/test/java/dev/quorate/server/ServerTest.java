@@ -103,7 +103,7 @@ class ServerTest {
 
     /** A frame that is being written must not be interrupted by another one when it fills the channel's buffer. */
     @Tag("sized")
-    @Tag("long")
+    @Tag("full")
     @Test
     void manyAnswersAtOnceArriveWhole() throws IOException {
         try (TestCluster cluster = TestCluster.of(1, folder)) {
@@ -201,7 +201,7 @@ class ServerTest {
         assertTrue(message.contains(what), message);
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void halfOpenRequestsDoNotBlockThePages() throws Exception {
         try (TestCluster cluster = TestCluster.of(1, folder)) {

@@ -14,6 +14,7 @@ import tlc2.TLC;
 /** The textbook specs need nothing of Quorate: no library path, no option and no class. */
 @Tag("long")
 class PlainTlcTest {
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"raft, Raft", "paxos, BasicPaxos", "paxos, MultiPaxos", "paxos, FastPaxos", "zab, Zab"})
     void tlcStartsToSearchATextbookSpecInItsFolder(String folder, String spec, @TempDir Path states) throws Exception {

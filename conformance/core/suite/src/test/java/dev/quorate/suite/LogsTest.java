@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks that the committed logs of each protocol are behaviours of its spec. */
+@Tag("long")
 class LogsTest {
     @TestFactory
     Stream<DynamicTest> committedLogsAreBehavioursOfTheirSpecs() throws IOException {

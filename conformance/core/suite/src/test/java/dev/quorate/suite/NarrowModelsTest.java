@@ -96,7 +96,7 @@ public class NarrowModelsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void tlcTellsTheSameStoryAsTheEngine() {
         Model model = Repository.model("multi-paxos/four-nodes");
         Checks checks = Repository.checks(TlcOptions.DEFAULT.withWorkers(1));

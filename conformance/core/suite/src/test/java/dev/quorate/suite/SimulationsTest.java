@@ -30,6 +30,7 @@ class SimulationsTest {
                 .filter(spec -> Binding.of(spec).isPresent());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("specs")
     void propertiesHoldInOneRun(String spec) {
@@ -61,12 +62,12 @@ class SimulationsTest {
     }
 
     /**
-     * Simulates clusters of each of these sizes under each of these profiles. CI takes only the first size and the last
-     * profile of each row.
+     * Simulates clusters of each of these sizes under each of these profiles. Only the soak test takes more than the first
+     * size and the last profile of each row.
      *
      * @param least how often each of the events must happen
      */
-    @Tag("long")
+    @Tag("full")
     @Tag("sized")
     @ParameterizedTest(name = "{0}, {1} nodes, {4}")
     @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
@@ -110,7 +111,18 @@ class SimulationsTest {
             """)
     void propertiesHold(
             String spec, String nodes, ReadMode reads, long steps, String profiles, int least, String events) {
-        boolean isFull = Boolean.getBoolean("quorate.full");
+        assertProperties(spec, nodes, reads, steps, profiles, least, events, Boolean.getBoolean("quorate.full"));
+    }
+
+    private static void assertProperties(
+            String spec,
+            String nodes,
+            ReadMode reads,
+            long steps,
+            String profiles,
+            int least,
+            String events,
+            boolean isFull) {
         List<String> allProfiles = List.of(profiles.split(", ", -1));
         List<String> allSizes = List.of(nodes.split(",", -1));
         for (String profile : allProfiles.subList(isFull ? 0 : allProfiles.size() - 1, allProfiles.size())) {
@@ -139,7 +151,7 @@ class SimulationsTest {
             """)
     void propertiesHoldInRareEvents(
             String spec, String nodes, ReadMode reads, long steps, String profiles, int least, String events) {
-        propertiesHold(spec, nodes, reads, steps, profiles, least, events);
+        assertProperties(spec, nodes, reads, steps, profiles, least, events, true);
     }
 
     /** These protocols promise less than linearizability, and the simulation shows it. */

@@ -21,7 +21,7 @@ class JudgeOutTest {
                 .assertEnds(2, "is not a folder that can be written");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aCorrectCoreHasAReport(@TempDir Path out) throws IOException {
         Path report = out.resolve("report.json");

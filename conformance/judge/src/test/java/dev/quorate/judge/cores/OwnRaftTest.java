@@ -15,7 +15,7 @@ class OwnRaftTest {
 
     /** Few runs have leases, and these mostly have three nodes. Only they challenge a leader that holds a lease. */
     @Test
-    @Tag("long")
+    @Tag("full")
     void keepsTheRulesInManyRunsWithLeases() {
         OwnCore.named("raft-complete")
                 .orElseThrow()

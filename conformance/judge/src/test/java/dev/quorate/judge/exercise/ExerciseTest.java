@@ -71,6 +71,7 @@ class ExerciseTest {
         assertTrue(page.contains(result.replace(folder.toString(), "my-raft").indent(4)), run.text());
     }
 
+    @Tag("full")
     @Test
     void aWatchedFileIsJudgedAgainWhenItIsSaved(@TempDir Path output) throws IOException {
         Path file = Files.writeString(folder.resolve("MyRaft.java"), "class MyRaft { First a; }");
@@ -95,6 +96,7 @@ class ExerciseTest {
         assertTrue(process.isAlive() && TextFile.read(log).contains(text), () -> TextFile.read(log));
     }
 
+    @Tag("full")
     @Test
     void onlyClassesAreCompiled() throws IOException {
         Files.writeString(folder.resolve(".#MyRaft.java"), "student@laptop.4711");
@@ -103,6 +105,7 @@ class ExerciseTest {
         assertPasses(Variant.PAPER, 2_000, ELECTIONS);
     }
 
+    @Tag("full")
     @Test
     void theCompilersMessagesAreShown() throws IOException {
         Files.writeString(
@@ -111,6 +114,7 @@ class ExerciseTest {
         Run.of("exercise", folder.toString()).assertEnds(2, "MyRaft.java:10: error: ';' expected");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '@', textBlock = """
             while (role != null) { }                  @ the step does not end at MyRaft.java:8
@@ -139,6 +143,7 @@ class ExerciseTest {
         assertPasses(Variant.PAPER, 10_000, ExerciseStage.values());
     }
 
+    @Tag("full")
     @Test
     void aStageDoesNotNeedTheRulesOfALaterOne() throws IOException {
         Grader grader = grader(Variant.ONE_LEADER);
@@ -148,6 +153,7 @@ class ExerciseTest {
         assertTrue(failure(SAFETY, Variant.ONE_LEADER).startsWith("broken"));
     }
 
+    @Tag("full")
     @Test
     void theMistakeOfFigure8HasARuleAPageAndAHint() throws IOException {
         String failure = failure(SAFETY, Variant.FIGURE_8.variant());
@@ -179,6 +185,7 @@ class ExerciseTest {
         assertTrue(result.report().toString().contains("handleRequestVote("), result.toString());
     }
 
+    @Tag("full")
     @Test
     void aCandidateThatNeverStandsAgainHasNotMiscounted() throws IOException {
         Variant variant =
@@ -187,6 +194,7 @@ class ExerciseTest {
                 List.of(), grader(variant).grade(ELECTIONS, 10_000, new Hints()).report());
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '@', textBlock = """
             role = Role.LEADER;  @ $0 commitIndex = log.size(); @ commitIndex: yours
@@ -211,6 +219,7 @@ class ExerciseTest {
         assertTrue(output.contains("has called System.exit at MyRaft.java:"), output);
     }
 
+    @Tag("full")
     @Test
     void aLeaderMayStepDownAlthoughItsFollowersStillBelieveInIt() throws IOException {
         Variant variant = Variant.of(
@@ -230,12 +239,14 @@ class ExerciseTest {
                 grader(variant).grade(REPLICATION, 50_000, new Hints()).report());
     }
 
+    @Tag("full")
     @Test
     void c0IsANoOp() throws IOException {
         Variant variant = Variant.of("c0", "role = Role.LEADER;", "$0 log.add(new Entry(currentTerm, \"c0\"));");
         assertPasses(variant, 2_000, ELECTIONS);
     }
 
+    @Tag("full")
     @Test
     void indexZeroMayHaveANegativeTerm() throws IOException {
         Variant variant = Variant.of("-1", "termAt(lastLogIndex())));", "lastTerm(log.size())));")
@@ -246,6 +257,7 @@ class ExerciseTest {
         assertPasses(variant, 2_000, ELECTIONS, REPLICATION);
     }
 
+    @Tag("full")
     @Test
     void aLeaderMayCommitAfterARoundOfHeartbeats() throws IOException {
         Variant variant = Variant.of("commits late", "commitIndex = match;", "known = Math.max(known, match);")

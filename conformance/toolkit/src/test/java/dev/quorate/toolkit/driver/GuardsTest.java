@@ -83,6 +83,7 @@ class GuardsTest {
                         "Add == " + choice.replace("Add(c)", "(c > 0 /\\ Sum(c))") + "\nNext == Shut \\/ Add"));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("definitions")
     void aMissingGuardIsFound(String definitions) {

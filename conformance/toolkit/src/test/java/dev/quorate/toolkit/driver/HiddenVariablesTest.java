@@ -92,6 +92,7 @@ class HiddenVariablesTest {
         }
     }
 
+    @Tag("full")
     @Test
     void codeIsNotBlamedForAMessageThatItHasAlreadyReceived() {
         class Doubling extends Inbox {
@@ -116,6 +117,7 @@ class HiddenVariablesTest {
         assertHas("msgs", refused);
     }
 
+    @Tag("full")
     @Test
     void aSpecThatSaysWhenTheCodeMayRefuseTellsARefusalFromALostUpdate() {
         class Trying {
@@ -160,6 +162,7 @@ class HiddenVariablesTest {
         assertHas("Hit at the same time as Hit", failure(spec, Losing::new));
     }
 
+    @Tag("full")
     @Test
     void aRaceForOneArgumentIsFoundByItsHiddenEffect() {
         class Checking extends Inbox {
@@ -305,6 +308,7 @@ class HiddenVariablesTest {
         assertUndecided(spec, Auction::new);
     }
 
+    @Tag("full")
     @Test
     void aRaceAfterWhichEveryGuessFailsDoesNotPass() {
         class Logins {
@@ -422,6 +426,7 @@ class HiddenVariablesTest {
         return IntStream.range(0, 60);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
     void aRefinementTakesEveryStepAndRefusesNone(int seed) {

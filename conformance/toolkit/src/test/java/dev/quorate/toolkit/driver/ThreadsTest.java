@@ -143,6 +143,7 @@ class ThreadsTest {
     }
 
     /** Lincheck sees such a method only with an option of the JVM. */
+    @Tag("full")
     @Test
     void aRaceInAMethodWithoutParametersIsFound() {
         Spec counter = spec(folder, COUNTER);
@@ -187,6 +188,7 @@ class ThreadsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void theMethodsOfAConcurrentMapExcludeEachOther() {
         class Tally {
@@ -211,6 +213,7 @@ class ThreadsTest {
                 .isFollowedBy(Tally::new);
     }
 
+    @Tag("full")
     @Test
     void aRaceIsFoundThatOnlyWeakensAGuard() {
         class Pool {
@@ -246,6 +249,7 @@ class ThreadsTest {
         assertHas("when two threads call it", failure(spec.underThreads(), Pool::new));
     }
 
+    @Tag("full")
     @Test
     void whatLincheckCannotLookIntoIsFound() {
         record Log(Map<String, List<StringBuilder>> lines, Object more) {}
@@ -284,6 +288,7 @@ class ThreadsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aDeadlockIsReportedInLinchecksWords() throws IOException {
         assertHas(
@@ -322,6 +327,7 @@ class ThreadsTest {
         });
     }
 
+    @Tag("full")
     @Test
     void anObjectThatLincheckMayNotLookIntoIsRefusedWithAdvice() {
         Spec counter = spec(folder, COUNTER).underThreads();
@@ -395,6 +401,7 @@ class ThreadsTest {
         door.isFollowedBy(Locked::new);
     }
 
+    @Tag("full")
     @Test
     void aDisabledCallMustNotActAndThenUndoIt() {
         class Hasty {
@@ -513,6 +520,7 @@ class ThreadsTest {
         assertHas("not raced where disabled: await", printed(spec.underThreads(), Latch::new));
     }
 
+    @Tag("full")
     @Test
     void aLoserMayReturnOnlyWhatTheWinnerHasChosen() {
         class Sticky {
@@ -553,6 +561,7 @@ class ThreadsTest {
                 "both may have won", assertThrows(BadInputException.class, () -> spec.isFollowedBy(CheckedOnce::new)));
     }
 
+    @Tag("full")
     @Test
     void aRaceAfterALongLoopIsFound() {
         class Summing {
@@ -608,6 +617,7 @@ class ThreadsTest {
         return sum;
     }
 
+    @Tag("full")
     @Test
     void aLongLoopIsSeenInEitherThread() {
         class Inbox {
@@ -667,6 +677,7 @@ class ThreadsTest {
         spec(folder, COUNTER).underThreads().isFollowedBy(Summing::new);
     }
 
+    @Tag("full")
     @Test
     void aSuspectedLivelockEndsUndecided() {
         class Slow {
@@ -720,6 +731,7 @@ class ThreadsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aLoopThatRetriesIsNoLivelock() {
         class Spinning {
@@ -766,6 +778,7 @@ class ThreadsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void anAnswerThatTheSpecGivesElsewhereIsNoRefusal() {
         class Bans {
@@ -805,6 +818,7 @@ class ThreadsTest {
         assertHas("Ask(1)", failure(spec.underThreads(), Bans::new));
     }
 
+    @Tag("full")
     @Test
     void aRefinementThatRefusesWithAnExceptionMayNotAlsoDropACall() {
         class Mailbox {
@@ -827,6 +841,7 @@ class ThreadsTest {
         assertHas("Inc at the same time as Inc", failure(counter, Mailbox::new));
     }
 
+    @Tag("full")
     @Test
     void returningFromADisabledCallDoesNotShowThatARefinementWorksUnderLincheck() {
         class Timed {
@@ -860,6 +875,7 @@ class ThreadsTest {
         assertHas("start always refuses", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Timed::new)));
     }
 
+    @Tag("full")
     @Test
     void aResultThatMeansSuccessDoesNotLetARefinementDropACall() {
         class Lockout {
@@ -895,6 +911,7 @@ class ThreadsTest {
         spec.isFollowedBy(Locked::new);
     }
 
+    @Tag("full")
     @Test
     void aRefinementThatAlwaysThrowsUnderLincheckDoesNotPassIfSuccessIsNull() {
         class Timed {
@@ -917,6 +934,7 @@ class ThreadsTest {
         assertHas("inc always refuses", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Timed::new)));
     }
 
+    @Tag("full")
     @Test
     void aRejectedCallDoesNotShowThatARefinementWorksUnderLincheck() {
         class Voucher {
@@ -1226,6 +1244,7 @@ class ThreadsTest {
         assertHas("when two threads call it", failure(lock.asRefinement(), Fencing::new));
     }
 
+    @Tag("full")
     @Test
     void findsAnAbaFaultInCodeThatRefusesAnArgumentThatIsGone() {
         class Flipping {
@@ -1259,6 +1278,7 @@ class ThreadsTest {
         assertHas("when two threads call it", failure(register, Flipping::new));
     }
 
+    @Tag("full")
     @Test
     void findsARaceInAMethodOfAnArgument() {
         class Account {
@@ -1291,6 +1311,7 @@ class ThreadsTest {
         assertHas("when two threads call it", failure(account, Account::new));
     }
 
+    @Tag("full")
     @Test
     void findsAJobThatIsTakenTwiceAlthoughTheCodeChooses() {
         class Taking {
@@ -1322,12 +1343,14 @@ class ThreadsTest {
         assertHas("when two threads call it", failure(jobs, Taking::new));
     }
 
+    @Tag("full")
     @Test
     void anAsmThatIsOlderThanTheJdkIsRefused() {
         assertHas(
                 "cannot read classes of Java 99", assertThrows(BadInputException.class, () -> Spec.requireAsmFor(99)));
     }
 
+    @Tag("full")
     @Test
     void aRefinementMayRefuseWithNullWhereFalseMeansSuccess() {
         class Busy {
@@ -1351,6 +1374,7 @@ class ThreadsTest {
                 .isFollowedBy(Busy::new);
     }
 
+    @Tag("full")
     @Test
     void anIgnoredResultTellsWhetherARefinementHasRefused() {
         class Pool {

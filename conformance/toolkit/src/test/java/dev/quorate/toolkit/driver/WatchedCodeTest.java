@@ -124,6 +124,7 @@ class WatchedCodeTest {
         assertHas(RACE, failure(counter(), atomic(true)));
     }
 
+    @Tag("full")
     @Test
     void theOtherThreadMayRunBeforeAReferenceToAnAtomicMethod() {
         assertHas(RACE, failure(counter(), () -> {
@@ -138,6 +139,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void theOtherThreadMayAlsoRunInsideTheFunctionOfAnUpdate() {
         assertHas(RACE, failure(counter(), () -> {
@@ -147,6 +149,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void theFunctionOfAnUpdateMayTakeALock() {
         counter().isFollowedBy(() -> {
@@ -157,6 +160,7 @@ class WatchedCodeTest {
     }
 
     /** Only the thread that has made the counter uses it without its lock. */
+    @Tag("full")
     @Test
     void anUpdatePublishesAnObjectToTheOtherThread() {
         assertHas(RACE, failure(counter(), () -> {
@@ -186,6 +190,7 @@ class WatchedCodeTest {
         }
     }
 
+    @Tag("full")
     @Test
     void theOtherThreadMayRunBeforeTheUpdateOfAField() {
         assertHas(RACE, failure(counter(), () -> {
@@ -203,6 +208,7 @@ class WatchedCodeTest {
         }
     }
 
+    @Tag("full")
     @Test
     void theOtherThreadMayRunBeforeAnInheritedUpdate() {
         assertHas(RACE, failure(counter(), () -> {
@@ -237,6 +243,7 @@ class WatchedCodeTest {
                 target.getClass().getClassLoader(), target.getClass().getInterfaces(), new Forwarding(target));
     }
 
+    @Tag("full")
     @Test
     void aRaceBehindAProxyIsFound() {
         assertHas(RACE, failure(counter(), () -> {
@@ -245,6 +252,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void aRaceBehindASoftReferenceIsFound() {
         assertHas(RACE, failure(counter(), () -> {
@@ -308,6 +316,7 @@ class WatchedCodeTest {
     }
 
     /** Lincheck does not look into the value of a static field. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aRaceInAHandlerInAStaticMapIsFound(Route route) throws NoSuchMethodException {
@@ -318,6 +327,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void aRaceInAListenerThatAnInheritedForEachCallsIsFound() {
         assertHas(RACE, failure(counter(), () -> {
@@ -369,6 +379,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void theManyReadsOfALibraryDoNotHideARaceBetweenTwoCallsInItsCallback() {
         assertHas(RACE, failure(counter(), () -> {
@@ -408,6 +419,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void theJarsThatARoundOpensAreSmallTogether() {
         assertEquals(
@@ -418,6 +430,7 @@ class WatchedCodeTest {
         assertEquals(List.of(), Libraries.smallestFirst(Map.of("own", 30, "guava", 60), 1));
     }
 
+    @Tag("full")
     @Test
     void theJarOfTheClassUnderTestIsNoLibrary() {
         Libraries libraries = new Libraries();
@@ -426,6 +439,7 @@ class WatchedCodeTest {
         assertTrue(libraries.isLibrary(Libraries.origin(Test.class)));
     }
 
+    @Tag("full")
     @Test
     void aRaceInsideOneCallOfALibraryIsFound() {
         assertHas(RACE, failure(counter(), () -> {
@@ -440,6 +454,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void aRaceInALambdaThatALoggerCallsIsFound() {
         Logger log = Logger.getAnonymousLogger();
@@ -454,6 +469,7 @@ class WatchedCodeTest {
         }));
     }
 
+    @Tag("full")
     @Test
     void theOptionToWatchAllClassesIsRefused() {
         // Lincheck reads the option when its class is initialized, and would keep it for the other tests.
@@ -477,6 +493,7 @@ class WatchedCodeTest {
     }
 
     /** If Lincheck did not watch the entry, a switch inside its monitor would block both threads. */
+    @Tag("full")
     @Test
     void anObjectFromAConstructorReferenceIsWatched() {
         // With this spec, the first race makes the entry.
@@ -490,6 +507,7 @@ class WatchedCodeTest {
     }
 
     /** Such a reference throws an exception if it is asked for its target. */
+    @Tag("full")
     @Test
     void codeMayHaveACleaner() {
         Object cleanable = Cleaner.create().register(this, () -> {});
@@ -540,12 +558,14 @@ class WatchedCodeTest {
     }
 
     /** This fails with ASM 9.11. */
+    @Tag("full")
     @Test
     void aLongMethodIsWatched() throws ReflectiveOperationException {
         Object held = withCalls("LongMethod", 150);
         counter().isFollowedBy(() -> new Holding(held));
     }
 
+    @Tag("full")
     @Test
     void aMethodThatIsTooLongForLincheckEndsUndecided() throws ReflectiveOperationException {
         Object held = withCalls("TooLongMethod", 1_000);

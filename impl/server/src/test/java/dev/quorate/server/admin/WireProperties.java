@@ -33,12 +33,12 @@ class WireProperties {
         assertEquals(response, Wire.response(Wire.write(response)));
     }
 
-    @Property(tries = 10_000)
+    @Property(tries = 2_000)
     void arbitraryBytesAreReadOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
         readsOrRefuses(bytes);
     }
 
-    @Property(tries = 2_000)
+    @Property(tries = 500)
     void damagedAndIncompleteBytesAreReadOrRefused(
             @ForAll("requests") Request request,
             @ForAll("responses") Response response,

@@ -86,6 +86,7 @@ class KeysRoundTripProperties {
         travel(new Trip(writes, "multi-paxos", "raft", Site.hasEtcdctl()));
     }
 
+    @Tag("long")
     @Example
     void twoLargeValuesComeBackFromEtcdctl() throws Exception {
         travel(new Trip(

@@ -75,6 +75,7 @@ class RecoveryTest {
         assertTrue(output.contains(expected), output);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aStoppedFolderBecomesAClusterAndStaysAsItIs(String protocol) throws IOException {

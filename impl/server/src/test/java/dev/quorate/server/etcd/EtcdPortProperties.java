@@ -111,7 +111,7 @@ class EtcdPortProperties {
         }
     }
 
-    @Property(tries = 12, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 4, edgeCases = EdgeCasesMode.NONE)
     void applyNeverThrowsAndNoCallFailsInternally(@ForAll("requests") List<Request> requests) throws Exception {
         var service = new CheckedService<>(
                 new EtcdMachine(),

@@ -260,7 +260,7 @@ class GreedyClientTest {
         assertThrows(StatusException.class, () -> RequestChecks.checkValid(deep));
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aLargerStoreAllowsNoLongerRequests() {
         state = StateMachine.apply(state, new Submission(0, 0, new Request.Grant(1, 60)))

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -215,6 +216,7 @@ class WatchHubTest {
         assertEquals(LongStream.rangeClosed(2, state.revision()).boxed().toList(), revisions());
     }
 
+    @Tag("full")
     @Test
     void aStuckPortKeepsOnlyAPartOfWhatIsCompacted() {
         frontEnd.addListeners(List.of(hub));
@@ -250,6 +252,7 @@ class WatchHubTest {
     }
 
     /** Each compaction lets the watches advance once more, before the thread reads its sockets again. */
+    @Tag("full")
     @Test
     void theWorkOfOneTurnIsBoundedAndOnlyTheGreedyClientWaits() {
         SlowCall greedy = greedyClient(0);

@@ -42,6 +42,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -294,6 +295,7 @@ class FrameLimitsTest {
         channel.finishAndReleaseAll();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("calls")
     void endedCallsHoldFewBuffers(String method, int window) throws Exception {

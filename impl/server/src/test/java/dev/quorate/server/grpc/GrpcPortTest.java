@@ -135,6 +135,7 @@ class GrpcPortTest {
     }
 
     /** The library does that by a race, about once in 50 times. */
+    @Tag("full")
     @RepeatedTest(150)
     void aServerThatClosesCancelsNoCall() {
         CompletableFuture<Code> end = new CompletableFuture<>();
@@ -215,7 +216,7 @@ class GrpcPortTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aStreamOfJsonWaitsForASlowClientAndEndsWithItsError() throws IOException {
         URI watch = URI.create("http://127.0.0.1:" + port.address().getPort() + "/watch");

@@ -237,6 +237,7 @@ class FoundingTest {
                                 .noneMatch(one -> one.saved.isPresent() && one.accepts(emptied))));
     }
 
+    @Tag("long")
     @Test
     void noServerTakesItsLostFolderForItsOwn() {
         explore(
@@ -246,6 +247,7 @@ class FoundingTest {
                         .allMatch(one -> one.roster().members().get(one.id).folder() == one.folder));
     }
 
+    @Tag("long")
     @Test
     void aServerThatReplacesAnotherBeginsWhenNobodyListensToTheOldOne() {
         // The write of the other test is left out: whether it survives is up to the protocols, and in their specs.

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two connections of one peer have different threads. Zab relies on the order of their payloads. */
 @Tag("races")
-@Tag("long")
+@Tag("full")
 @Param(name = "first", gen = BooleanGen.class)
 public class IncomingRaceTest {
     private final List<String> heard = new ArrayList<>();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** The replica adds payloads while the channel's thread opens and closes the connection. */
 @Tag("races")
-@Tag("long")
+@Tag("full")
 public class OutboxRaceTest {
     private final Outbox outbox = new Outbox(2L * (1 + Outbox.OVERHEAD_BYTES));
 

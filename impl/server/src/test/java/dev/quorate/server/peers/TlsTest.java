@@ -304,7 +304,7 @@ class TlsTest {
         assertTrue(failure.getMessage().contains(message), failure.getMessage());
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void renewedFilesAreUsedWithoutARestart(@TempDir Path mine, @TempDir Path next) throws Exception {
         TestAuthority old = new TestAuthority(mine);

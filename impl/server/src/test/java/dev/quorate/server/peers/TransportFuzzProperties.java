@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
@@ -31,6 +32,7 @@ import net.jqwik.api.lifecycle.BeforeContainer;
  * hello, and about one frame of each is damaged. After every hundred tries a normal client must be served, and in the
  * end memory must not have grown.
  */
+@Tag("long")
 class TransportFuzzProperties {
     private static final int TRIES = 1_000;
     private static final int FRAMES = 40;

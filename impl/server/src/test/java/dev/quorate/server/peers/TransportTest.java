@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -227,6 +228,7 @@ class TransportTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aDeadConnectionIsNoticedOnBothSides() throws IOException {
         // On a busy machine, a heartbeat can be late by a second.

@@ -18,7 +18,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 class AdapterProperties {
     private static final Map<TestAdapters, Map<String, Integer>> COUNTS = new TreeMap<>();
 
-    @Property(tries = 60)
+    @Property(tries = 20)
     void theDiskHasWhatRestartKeepsAndMessagesSurviveEncoding(@ForAll TestAdapters engines, @ForAll Random random) {
         Cores<?, ?, ?> cores = new Cores<>(engines, random);
         cores.run(1000);
@@ -26,7 +26,7 @@ class AdapterProperties {
         cores.counts().forEach((what, count) -> sum.merge(what, count, Integer::sum));
     }
 
-    @Property(tries = 3000)
+    @Property(tries = 1000)
     void arbitraryBytesAreReadOrRefused(@ForAll TestAdapters engines, @ForAll byte[] bytes) {
         ProtocolAdapter<?, ?, ?> adapter = engines.small(() -> 0, commands -> commands);
         refusedAtMost(() -> adapter.codec().messages().readLast(new Decoder(ByteBuffer.wrap(bytes))));

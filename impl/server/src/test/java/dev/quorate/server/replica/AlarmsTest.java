@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -229,6 +230,7 @@ class AlarmsTest {
         assertTrue(history.at(101).isEmpty(), "of a state that was replaced");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aFollowerTakesNoMoreThanItCanApply(TestAdapters protocol) {

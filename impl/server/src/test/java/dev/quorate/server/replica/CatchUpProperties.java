@@ -82,6 +82,7 @@ class CatchUpProperties {
     }
 
     /** @param loses whether the link loses some messages on the way */
+    @Tag("full")
     @Property(tries = 8, seed = "1", shrinking = ShrinkingMode.OFF)
     void aReplicaCatchesUp(
             @ForAll TestAdapters protocol, @ForAll("cases") Case given, @ForAll boolean loses, @ForAll long seed) {

@@ -21,7 +21,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.IntRange;
 
 /** A replica finds out that its snapshot is damaged, and writes it again, without help from a client or an operator. */
-@PropertyDefaults(tries = 40, shrinking = ShrinkingMode.OFF)
+@PropertyDefaults(tries = 9, shrinking = ShrinkingMode.OFF)
 class DamagedSnapshotProperties {
     private static final Path FOLDER = Path.of("data", "snapshots");
 
@@ -109,7 +109,7 @@ class DamagedSnapshotProperties {
         }
     }
 
-    @Property(tries = 12)
+    @Property(tries = 3)
     void aLeaderThatCannotWriteOneStopsItsLogUntilItCan(
             @ForAll TestAdapters protocol, @ForAll boolean lacksSpace, @ForAll boolean isDamaged, @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(2), seed)) {

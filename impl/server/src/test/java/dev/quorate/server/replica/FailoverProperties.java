@@ -19,6 +19,7 @@ import net.jqwik.api.Tag;
 class FailoverProperties {
     private static final int ALLOWED_SECONDS = 10;
 
+    @Tag("full")
     @Property(tries = 4, seed = "1", shrinking = ShrinkingMode.OFF)
     void writesSucceedAgain(@ForAll TestAdapters protocol, @ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);
@@ -52,6 +53,7 @@ class FailoverProperties {
     }
 
     /** With tiny pieces, the transfer of a snapshot outlasts several leaders. */
+    @Tag("full")
     @Property(tries = 30, seed = "1", shrinking = ShrinkingMode.OFF)
     void aMajorityThatIsUpToDateWaitsForNoSnapshot(@ForAll TestAdapters protocol, @ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);

@@ -51,6 +51,7 @@ class LargeStateReplicaTest {
      * Once, a leader sent its whole state or history in one message. When that was too long, the cluster could not continue. A
      * message may have 256 entries.
      */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void messagesAreShortThoughAReplicaLacksALargeState(TestAdapters engines) {
@@ -141,6 +142,7 @@ class LargeStateReplicaTest {
     }
 
     /** Once, a follower on a busy machine fell silent, and blamed its disk. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void buildingALoadedStateMayTakeLong(TestAdapters engines) {
@@ -192,7 +194,7 @@ class LargeStateReplicaTest {
     }
 
     /** Once, a leader whose disk wrote 5 MB a second took no command for 14 s, until its snapshot was complete. */
-    @Tag("long")
+    @Tag("full")
     @Test
     void writesKeepPaceWithASlowSnapshot() {
         int keys = 4_000;
@@ -220,7 +222,7 @@ class LargeStateReplicaTest {
     }
 
     /** Once, it called its disk sick and fell silent, which stopped the cluster for 2 s. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aNeededFollowerWithASlowerSnapshotSlowsTheClientsDown(TestAdapters engines) {
@@ -271,7 +273,7 @@ class LargeStateReplicaTest {
     }
 
     /** Once, it let a few writes through with each piece, and so stayed in office for hours. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aLeaderWhoseSnapshotCrawlsResigns(TestAdapters engines) {
@@ -280,7 +282,7 @@ class LargeStateReplicaTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void ifTheOthersNeedThatLeaderItStaysAndRaisesAnAlarm(TestAdapters engines) {
@@ -315,6 +317,7 @@ class LargeStateReplicaTest {
     }
 
     /** Only a leader can slow the clients down. A restart may load a state that was deleted, so a full one must still fit. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItWritesASnapshot(TestAdapters engines) {
@@ -330,6 +333,7 @@ class LargeStateReplicaTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItLoadsASnapshot(TestAdapters engines) {
@@ -411,6 +415,7 @@ class LargeStateReplicaTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aNeededFollowerOfZabTakesALogThatIsLongerThanItsOwnCap() {
         try (Replicas cluster = new Replicas(TestAdapters.ZAB, Replica.Options.DEFAULT, 1)) {

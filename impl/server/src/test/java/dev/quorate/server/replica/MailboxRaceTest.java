@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("races")
 class MailboxRaceTest {
+    private static final int SCENARIOS = 8;
+    private static final int INTERLEAVINGS = 100;
+
     /** A mailbox that never gets full. */
     @Param(name = "item", gen = IntGen.class, conf = "1:3")
     public static class WithRoom {
@@ -75,16 +78,19 @@ class MailboxRaceTest {
                 .actorsPerThread(2)
                 .actorsBefore(1)
                 .actorsAfter(1)
-                .iterations(8)
-                .invocationsPerIteration(100);
+                .iterations(SCENARIOS)
+                .invocationsPerIteration(INTERLEAVINGS);
     }
 
     @Test
     void aMailboxIsLinearizable() {
         everyInterleaving().check(WithRoom.class);
+        System.out.printf(
+                "Lincheck: the server's mailbox is linearizable in %d scenarios, with up to %d interleavings each%n",
+                SCENARIOS, INTERLEAVINGS);
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void theSameHoldsUnderStress() {
         new StressOptions()

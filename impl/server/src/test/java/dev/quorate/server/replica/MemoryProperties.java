@@ -107,7 +107,7 @@ class MemoryProperties {
     }
 
     /** Once, the old state, the old log and the leader's log filled the heap, again at each start. */
-    @Tag("long")
+    @Tag("full")
     @Example
     void zabHasRoomForASecondLog() {
         List<Step> steps = new ArrayList<>(List.of(
@@ -126,7 +126,7 @@ class MemoryProperties {
     }
 
     /** Once, it counted as empty, because a snapshot had replaced that log before it was applied. */
-    @Tag("long")
+    @Tag("full")
     @Example
     void theCheckpointOfARecoveredLogCounts() {
         statesAndLogsFit(
@@ -145,21 +145,21 @@ class MemoryProperties {
     }
 
     /** Once, Zab collected all that the clients wrote meanwhile. The search does not hit such a narrow range of speeds. */
-    @Tag("long")
+    @Tag("full")
     @Property
     void aFollowerThatIsNoFasterThanTheClientsKeepsItsLogShort(@ForAll TestAdapters protocol) {
         chase(protocol, 0, 40, (run, burst) -> {});
     }
 
     /** Once, only its applied entries counted. This ends before it gets a second log, for which it would drop its state. */
-    @Tag("long")
+    @Tag("full")
     @Example
     void theLogThatItHadBeforeItsRestartCountsToo() {
         chase(TestAdapters.ZAB, 40 << 20, 20, (run, burst) -> {});
     }
 
     /** Each attempt that is given up asks for a checkpoint. Once, the second began late, and kept the third attempt. */
-    @Tag("long")
+    @Tag("full")
     @Example
     void noCheckpointKeepsALogThatWasGivenUp() {
         chase(TestAdapters.ZAB, 0, 40, (run, burst) -> {
@@ -174,7 +174,7 @@ class MemoryProperties {
     }
 
     /** Once, it counted as empty, so the state stayed beside it and the next log. */
-    @Tag("long")
+    @Tag("full")
     @Example
     void aLogThatWasAdoptedButNotAppliedCountsToo() {
         try (Replicas cluster = new Replicas(TestAdapters.ZAB, CHASE, 1)) {
@@ -234,7 +234,7 @@ class MemoryProperties {
     }
 
     /** The search has only long values, because a full log of short ones would take minutes. */
-    @Tag("long")
+    @Tag("full")
     @Property
     void shortEntriesWeighWhatTheyTake(@ForAll TestAdapters protocol) {
         try (Replicas cluster = new Replicas(protocol, REAL, 1)) {

@@ -58,6 +58,7 @@ class OldStatesProperties {
         COMPACT
     }
 
+    @Tag("full")
     @Property(tries = 50)
     void oldZnodesAreCounted(
             @ForAll TreeStep step,

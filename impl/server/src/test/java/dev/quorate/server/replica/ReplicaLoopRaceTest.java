@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Threads wake a loop before, during and after its turns. Checked with Lincheck, under stress, on a real event loop. */
 @Tag("races")
-@Tag("long")
+@Tag("full")
 class ReplicaLoopRaceTest {
     private static final EventLoop LOOP = new DefaultEventLoop(new DefaultThreadFactory("turns", true));
 

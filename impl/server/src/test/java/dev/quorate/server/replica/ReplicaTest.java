@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -235,6 +236,7 @@ class ReplicaTest {
     }
 
     /** The entries have a tenth of the permitted length. So a message may have a tenth of what the network takes. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void longEntriesAreSentInMessagesThatTheNetworkTakes(TestAdapters engines) {

@@ -18,6 +18,7 @@ class RestartTest {
 
     private static final Replica.Options USUAL = Replica.Options.DEFAULT;
 
+    @Tag("full")
     @Test
     void aRestartedLeaderNeedsNoSnapshot() {
         assertFalse(needsSnapshot(USUAL.kept(), 8000));
@@ -30,6 +31,7 @@ class RestartTest {
         assertFalse(needsSnapshot(USUAL.kept(), valueBytes));
     }
 
+    @Tag("full")
     @Test
     void itNeedsOneIfTheOthersKeepLessThanAWindow() {
         assertTrue(needsSnapshot(USUAL.kept() / 10, 8000));
@@ -57,6 +59,7 @@ class RestartTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aShortLogThatIsSlowToApplyIsCompacted(TestAdapters protocol) {

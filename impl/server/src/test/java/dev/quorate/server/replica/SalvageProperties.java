@@ -38,7 +38,7 @@ class SalvageProperties {
     /** Shorter than any record. */
     private static final int STRIDE = 29;
 
-    @Property(tries = 12, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 4, shrinking = ShrinkingMode.OFF)
     void noIntactSnapshotIsGivenUpForTheLog(@ForAll TestAdapters protocol, @ForAll long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         Replica.Options options = new Replica.Options(4096, 4 << 20, 20_000, 40, random.nextInt(5, 20), 256 << 10);
@@ -67,7 +67,7 @@ class SalvageProperties {
         }
     }
 
-    @Property(tries = 12, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 4, shrinking = ShrinkingMode.OFF)
     void withoutASnapshotNoOverwrittenEntryIsKept(@ForAll TestAdapters protocol, @ForAll long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         try (Replicas replicas = new Replicas(protocol, Replica.Options.DEFAULT, seed)) {

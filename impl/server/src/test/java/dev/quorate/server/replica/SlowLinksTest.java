@@ -33,6 +33,7 @@ class SlowLinksTest {
     }
 
     /** A piece takes longer than the receiver waits for it at first. The snapshot itself needs 30 seconds. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(names = {"RAFT", "ZAB"})
     void copiesOfPiecesDoNotFillTheLink(TestAdapters engines) {
@@ -45,6 +46,7 @@ class SlowLinksTest {
     }
 
     /** With Raft, this also fails if heartbeats fill the link with the entries after the snapshot. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void oneSnapshotIsEnoughAlthoughClientsKeepWriting(TestAdapters engines) {
@@ -70,6 +72,7 @@ class SlowLinksTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aServerThatNeedsOneSnapshotAfterTheOtherDeletesTheOldOnes(TestAdapters engines) {
@@ -102,6 +105,7 @@ class SlowLinksTest {
     }
 
     /** Zab proposes without a window. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(names = "ZAB")
     void messagesDoNotPileUpBeforeAHangingDisk(TestAdapters engines) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -181,6 +182,7 @@ class StallsTest {
     }
 
     /** A renewal is a read. Its client needs the rest of its lease's time to go to another server. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aReadIsAnsweredOrFailsInTimeHoweverSlowTheDiskIs(TestAdapters protocol) {

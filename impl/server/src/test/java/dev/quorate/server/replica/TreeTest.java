@@ -144,7 +144,7 @@ class TreeTest {
                 .orElseThrow();
     }
 
-    @org.junit.jupiter.api.Tag("long")
+    @org.junit.jupiter.api.Tag("full")
     @ParameterizedTest
     @EnumSource
     void longWritesAtAFollowerDoNotCutItOff(TestAdapters engines) {
@@ -161,7 +161,7 @@ class TreeTest {
     }
 
     /** A write is logged once too early, and once in its place. Further copies would fill the link. */
-    @Tag("long")
+    @Tag("full")
     @Property(tries = 9, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void lostForwardsCostOneRepetitionOfTheOpenWrites(@ForAll TestAdapters engines, @ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);
@@ -335,6 +335,7 @@ class TreeTest {
         }
     }
 
+    @org.junit.jupiter.api.Tag("long")
     @ParameterizedTest
     @EnumSource
     void aServerThatWasAwayLoadsASnapshot(TestAdapters engines) {
@@ -362,6 +363,7 @@ class TreeTest {
         }
     }
 
+    @org.junit.jupiter.api.Tag("full")
     @ParameterizedTest
     @EnumSource
     void noSessionEndsWhileTheOnlyFollowerFetchesASnapshot(TestAdapters engines) {

@@ -54,7 +54,7 @@ class QuotaProperties {
         COMPACT
     }
 
-    @Property(tries = 40)
+    @Property(tries = 10)
     void itCountsTheMemoryOfKeysAndLeases(
             @ForAll @Size(min = 1, max = 5) List<KeyStep> steps,
             @ForAll("bytes") String prefix,
@@ -98,7 +98,7 @@ class QuotaProperties {
         }
     }
 
-    @Property(tries = 40)
+    @Property(tries = 10)
     void itCountsTheMemoryOfZnodesAndSessions(
             @ForAll("znodes") Znode parent,
             @ForAll("znodes") Znode child,

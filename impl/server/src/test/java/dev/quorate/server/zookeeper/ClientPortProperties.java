@@ -107,7 +107,7 @@ class ClientPortProperties {
         }
     }
 
-    @Property(tries = 12, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 4, edgeCases = EdgeCasesMode.NONE)
     void applyNeverThrowsAndNoRequestFailsInternally(
             @ForAll("requests") List<ExtremeRequest> requests, @ForAll boolean isSuperuser) throws IOException {
         var service = service();

@@ -53,6 +53,7 @@ import org.apache.zookeeper.proto.SetWatches2;
 import org.apache.zookeeper.proto.WatcherEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,6 +221,7 @@ class ClientPortTest {
         }
     }
 
+    @Tag("full")
     @Test
     void theEphemeralZnodesOfASessionAreLimitedTogether() throws IOException {
         String path = "/" + "a".repeat(500_000);
@@ -336,6 +338,7 @@ class ClientPortTest {
     }
 
     /** Otherwise, few clients could fill the memory of the server. */
+    @Tag("full")
     @Test
     void requestsWaitWhileTheClientDoesNotReadItsReplies() throws IOException {
         try (RawClient client = client()) {
@@ -501,6 +504,7 @@ class ClientPortTest {
         }
     }
 
+    @Tag("full")
     @Test
     void anUploadMayTakeLongerThanTheTimeoutOfItsSession() throws IOException, InterruptedException {
         byte[] packet = RawClient.bytes(

@@ -49,7 +49,7 @@ class MutationTest {
         theModelsOfASpecNoticeItsMutants("dns-cache");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aResumedSearchTakesTheKeptResults(@TempDir Path folder) throws IOException {
         String[] command = {"mutants", "--only", "spec", "dns-cache", "--resumable", folder.toString()};
@@ -67,7 +67,7 @@ class MutationTest {
     }
 
     /** Mutants need the engine. Other commands fall back to TLC, and are only slower. */
-    @Tag("long")
+    @Tag("full")
     @Test
     void theEngineRecordsTheStepsOfRaftsScripts() {
         assertDoesNotThrow(() -> StepEngine.steps(

@@ -44,7 +44,8 @@ class EngineTest {
     @TempDir
     private Path classes;
 
-    /** Compares the engine with TLC in every state and every step of the smallest models. The first tier takes one of each spec. */
+    /** Compares the engine with TLC in every state and every step of the smallest models. CI takes one of each spec. */
+    @Tag("long")
     @Tag("sized")
     @TestFactory
     Stream<DynamicTest> evaluatesEachStepAsTlcDoes() {
@@ -114,7 +115,7 @@ class EngineTest {
     }
 
     /** A bug in the engine changes the result of a model. So the model's expected result reveals the bug. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "lostStep, Relation, steps, atomic-register/small",

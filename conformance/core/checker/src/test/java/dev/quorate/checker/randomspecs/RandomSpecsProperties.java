@@ -36,7 +36,7 @@ class RandomSpecsProperties {
     }
 
     @Tag("long")
-    @Property(tries = 350, seed = "1", shrinking = ShrinkingMode.FULL)
+    @Property(tries = 120, seed = "1", shrinking = ShrinkingMode.FULL)
     void theEngineAgreesWithTlc(@ForAll("specs") RandomSpec spec) {
         RandomSpec.Comparison found = spec.compare(folder);
         assertEquals("", found.difference());
@@ -54,6 +54,12 @@ class RandomSpecsProperties {
             kinds.check("invalid").percentage(share -> share < 60);
             kinds.check("refused").percentage(share -> share < 60);
         });
+    }
+
+    @Tag("full")
+    @Property(tries = 350, seed = "1", shrinking = ShrinkingMode.FULL)
+    void theEngineAgreesWithTlcOnMoreSpecs(@ForAll("specs") RandomSpec spec) {
+        theEngineAgreesWithTlc(spec);
     }
 
     @Tag("soak")

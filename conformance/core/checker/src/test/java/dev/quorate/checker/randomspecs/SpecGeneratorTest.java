@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A shape that is never drawn tests nothing. {@code RandomSpecsProperties} requires that the specs are valid. */
+@Tag("long")
 class SpecGeneratorTest {
     private static final int SPECS = 200;
     private static final int LEAST_PERCENT = 3;

@@ -134,7 +134,7 @@ class RelayTest {
         assertEquals(6, steps.initial().size(), "two states for each of three nodes");
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"small", "plain"})
     void theCodeConformsSaysTheEngineAndSoDoesTlc(String name) {
@@ -144,7 +144,7 @@ class RelayTest {
         assertEquals(Status.OK, outcome.status(), () -> String.join("\n", outcome.problems()));
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aTraceIsReplayedAndAWrongTraceIsRefused() {
         Model model = model("plain");

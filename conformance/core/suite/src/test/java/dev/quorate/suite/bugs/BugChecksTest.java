@@ -25,7 +25,7 @@ class BugChecksTest {
     private Path home;
 
     /** Only the deleted result is looked for again. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "basic-paxos/forgotten-promise, replay",

@@ -30,7 +30,7 @@ class CausesTest {
                 .map(KnownBug::of);
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("mistakes")
     void aFreeWalkFindsTheCause(KnownBug mistake) {

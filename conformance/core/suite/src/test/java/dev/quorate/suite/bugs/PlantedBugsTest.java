@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plants each bug of the catalogue, and repeats every find that {@code findings.txt} records. CI repeats at least one
- * find of each bug and of each layer. The soak test repeats the others. A part extends this class for its own file.
+ * Plants each bug of the catalogue, and repeats every find that {@code findings.txt} records. CI repeats one find of
+ * each bug, the last tier one of each layer, and the soak test the others. A part extends this class for its own file.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public class PlantedBugsTest {
@@ -72,7 +72,7 @@ public class PlantedBugsTest {
         return BUGS.stream().flatMap(PlantedBugsTest::finds).filter(this::isOwn);
     }
 
-    protected Set<Find> inCi() {
+    protected Set<Find> oneOfEachBug() {
         Set<Find> chosen = new LinkedHashSet<>();
         for (KnownBug bug : BUGS) {
             List<Find> cheap = finds(bug)
@@ -85,24 +85,28 @@ public class PlantedBugsTest {
                             ? finds(bug).filter(Find::runsTheCode).limit(1).toList()
                             : cheap);
         }
-        for (Layer layer : BugCatalog.layers()) {
-            all().filter(find -> find.layer().equals(layer)).findFirst().ifPresent(chosen::add);
-        }
         chosen.removeIf(find -> !isOwn(find));
         return chosen;
     }
 
-    protected Stream<Find> notInCi() {
-        Set<Find> done = inCi();
+    protected Stream<Find> oneOfEachLayer() {
+        return BugCatalog.layers().stream()
+                .flatMap(layer ->
+                        all().filter(find -> find.layer().equals(layer)).limit(1));
+    }
+
+    protected Stream<Find> others() {
+        Set<Find> done = oneOfEachBug();
+        oneOfEachLayer().forEach(done::add);
         return all().filter(find -> !done.contains(find));
     }
 
     private Stream<Find> repeated() {
-        return Stream.concat(inCi().stream(), notInCi());
+        return Stream.concat(oneOfEachBug().stream(), Stream.concat(oneOfEachLayer(), others()));
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("inCi")
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+    @MethodSource("oneOfEachBug")
     @Tag("long")
     protected void isStillFound(Find find) {
         Optional<BugFinding> found = CHECKS.confirm(find.bug, find.known);
@@ -113,16 +117,23 @@ public class PlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("notInCi")
+    @MethodSource("oneOfEachLayer")
+    @Tag("full")
+    protected void isStillFoundByEachLayer(Find find) {
+        isStillFound(find);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("others")
     @Tag("soak")
     protected void isStillFoundByTheOtherLayers(Find find) {
         isStillFound(find);
     }
 
     @Test
-    protected void everyBugMeetsACheckInCi() {
+    protected void everyBugMeetsACheck() {
         Set<KnownBug> met =
-                inCi().stream().filter(Find::runsTheCode).map(Find::bug).collect(Collectors.toSet());
+                oneOfEachBug().stream().filter(Find::runsTheCode).map(Find::bug).collect(Collectors.toSet());
         assertEquals(
                 List.of(),
                 BUGS.stream()

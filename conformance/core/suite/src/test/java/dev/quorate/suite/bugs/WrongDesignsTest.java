@@ -35,7 +35,7 @@ class WrongDesignsTest {
     @TempDir
     Path folder;
 
-    /** CI takes one of each spec. It repeats the other walks without TLC, in {@link PlantedBugsTest}. */
+    /** The last tier takes one of each spec. CI repeats the walks without TLC, in {@link PlantedBugsTest}. */
     static Stream<KnownBug> designs() {
         Set<String> specs = new HashSet<>();
         return BugCatalog.all().stream()
@@ -44,6 +44,7 @@ class WrongDesignsTest {
                         || specs.add(bug.family().spec()));
     }
 
+    @Tag("full")
     @Tag("sized")
     @ParameterizedTest(name = "{0}")
     @MethodSource("designs")

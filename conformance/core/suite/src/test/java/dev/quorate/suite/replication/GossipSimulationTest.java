@@ -40,7 +40,7 @@ class GossipSimulationTest {
     /** One client, so that writes are rarely concurrent. */
     private static final Profile ALONE = BUSY.with(Setting.CLIENTS, 1);
 
-    @Tag("long")
+    @Tag("full")
     @Tag("sized")
     @ParameterizedTest
     @CsvSource({

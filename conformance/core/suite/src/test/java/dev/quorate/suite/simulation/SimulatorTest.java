@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulatorTest {
     private final RaftBinding binding = new RaftBinding();
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"calm", "lossy", "partitions", "crashes", "chaos"})
     void theCodeKeepsItsPropertiesUnderEveryProfile(String profile) {
@@ -73,7 +73,7 @@ class SimulatorTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 7})
     void clustersOfOtherSizesKeepTheirPropertiesToo(int nodes) {

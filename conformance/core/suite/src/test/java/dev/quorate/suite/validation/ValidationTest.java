@@ -63,6 +63,7 @@ class ValidationTest {
     }
 
     /** Only the lines of a short log are kept in memory. */
+    @Tag("full")
     @Test
     void aWrongLineOfALongLogIsFound() throws IOException {
         Path log = RandomWalk.write(folder.resolve("a.ndjson"), 42, 33_000, 30);
@@ -355,6 +356,7 @@ class ValidationTest {
      * TLC evaluates parts of these messages lazily. Their records once shared field names with others, and TLC mixed
      * them up.
      */
+    @Tag("full")
     @Test
     void plainTlcAcceptsMessagesWithFilteredSets() throws IOException, InterruptedException {
         Path log = Repository.ROOT

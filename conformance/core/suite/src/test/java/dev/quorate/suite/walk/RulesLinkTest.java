@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,6 +63,7 @@ class RulesLinkTest {
                         : model);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("faults")
     void eachPlantedFaultBreaksTheLink(Model fault) {
@@ -74,6 +76,12 @@ class RulesLinkTest {
         assertFalse(Pattern.compile("event +(Init|Past)").matcher(problem).find(), problem);
     }
 
+    @Test
+    void freeWalksOfTheTextbookRaftKeepTheRules() {
+        freeWalksOfFiveNodesKeepTheRules("raft");
+    }
+
+    @Tag("full")
     @Tag("sized")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "raft-complete", "multi-paxos-complete", "zab-complete"})

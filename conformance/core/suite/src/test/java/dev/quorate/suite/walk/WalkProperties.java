@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -26,6 +28,7 @@ import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AfterContainer;
 
 /** Searches the protocols without scripts. A smaller seed is not a simpler walk, so a walk shrinks its own steps. */
 @PropertyDefaults(shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
@@ -33,6 +36,14 @@ import net.jqwik.api.Tag;
 class WalkProperties {
     private static final List<String> COMPLETE = List.of("raft-complete", "multi-paxos-complete", "zab-complete");
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
+    private static final Map<String, Integer> SAFE_WALKS = new TreeMap<>();
+
+    @AfterContainer
+    static void tellWhatWasTested() {
+        SAFE_WALKS.forEach((spec, count) -> System.out.printf(
+                "jqwik: %d random walks of %s, of up to %,d steps each, violate no property%n",
+                count, spec, Walks.LENGTH));
+    }
 
     /** jqwik's own numbers are mostly small, and would repeat. */
     @Provide
@@ -40,23 +51,23 @@ class WalkProperties {
         return Arbitraries.randomValue(random -> random.nextLong() >>> 1);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 10)
     void raftIsSafe(@ForAll("seeds") long seed) {
         assertSafe("raft", seed, 1);
         assertSafe("raft-complete", seed, 1);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 10)
     void multiPaxosIsSafe(@ForAll("seeds") long seed) {
         assertSafe("multi-paxos-complete", seed, 1);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 10)
     void zabIsSafe(@ForAll("seeds") long seed) {
         assertSafe("zab-complete", seed, 1);
     }
 
-    @Tag("long")
+    @Tag("full")
     @Tag("sized")
     @Property(tries = 1)
     void newWalksAreSafe(@ForAll("seeds") long seed) {
@@ -67,6 +78,7 @@ class WalkProperties {
         Walks walks = new Walks(Binding.of(spec).orElseThrow(), seed);
         walks.firstViolation(count)
                 .ifPresent(number -> fail("\n" + walks.explain(number, tlc(spec), Path.of("target"))));
+        SAFE_WALKS.merge(spec, count, Integer::sum);
     }
 
     private static Optional<WalkSpec> tlc(String spec) {

@@ -51,6 +51,7 @@ class WalksTest {
         return Stream.concat(model.configuration().invariants().stream(), model.configuration().properties().stream());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft-complete", "multi-paxos-complete", "zab-complete"})
     void everyEventAndMessageOccurs(String spec) {
@@ -143,7 +144,7 @@ class WalksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft-complete", "multi-paxos-complete", "zab-complete"})
-    @Tag("long")
+    @Tag("full")
     void theSpecAllowsAScenarioWithConstants(String spec) {
         Walks walks = new Walks(binding(spec), 3, OptionalInt.empty(), 300);
         for (int number = 1; number <= 3; number++) {

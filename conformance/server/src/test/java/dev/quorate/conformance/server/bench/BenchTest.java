@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class BenchTest {
         return new Contender(name, () -> program, 2, Optional.empty(), client, Contender.Scenario.PLAIN);
     }
 
+    @Tag("long")
     @Test
     void systemsAreMeasuredInTurnsAndLeaveNothingBehind() throws Exception {
         List<Workload> workloads = List.of(new Workload(0, 1, 0), new Workload(100, 4, 0));

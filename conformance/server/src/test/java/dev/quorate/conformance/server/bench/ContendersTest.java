@@ -85,7 +85,7 @@ class ContendersTest {
         return server;
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void theUnreplicatedServerServesClientsOfEtcd() throws IOException {
         try (Processes server = start("unreplicated (etcd protocol)")) {
@@ -99,7 +99,7 @@ class ContendersTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void theUnreplicatedServerServesClientsOfZooKeeper() throws IOException {
         try (Processes server = start("unreplicated (zookeeper protocol)")) {

@@ -46,7 +46,7 @@ class BuggyReplicasTest {
         Run.of("history", history).assertEnds(1, "fits nowhere");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void theStoryOfABugShowsTheFailure() {
         Run run = Run.of("bugs", "server/stale-reader");

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Repeats the finds of whole servers, and those of the bugs of this module. */
 class ServerBugsTest extends PlantedBugsTest {
@@ -27,6 +29,15 @@ class ServerBugsTest extends PlantedBugsTest {
     @Override
     protected boolean namesAProperty(Layer layer) {
         return super.namesAProperty(layer) || source().layers().contains(layer);
+    }
+
+    /** Whole servers are too slow for CI. There, {@link BuggyReplicasTest} stands for these finds. */
+    @Override
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("oneOfEachBug")
+    @Tag("full")
+    protected void isStillFound(Find find) {
+        super.isStillFound(find);
     }
 
     /** The other layers try the correct code with each find. This one takes too long for that. */

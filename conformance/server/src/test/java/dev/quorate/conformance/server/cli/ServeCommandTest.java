@@ -175,7 +175,7 @@ class ServeCommandTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void theServersOfALocalClusterGetItsOptions() throws IOException {
         List<Integer> ports = Ports.free(3);
@@ -301,6 +301,7 @@ class ServeCommandTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aClientWithoutAServerSaysThatThereIsNoAnswer() throws IOException {
         String nobody = "127.0.0.1:" + free();

@@ -37,7 +37,7 @@ class TortureCommandTest {
         torture("--dir", folder.toString()).assertEnds(2, "expected an empty folder, or a new one");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aShortRunIsReportedAndItsFilesAreKeptWhereTheyAreAskedFor() throws IOException {
         Path dir = folder.resolve("dir");

@@ -65,7 +65,7 @@ class MachinesTest {
     @TempDir
     private Path folder;
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

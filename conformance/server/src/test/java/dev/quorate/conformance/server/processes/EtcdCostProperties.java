@@ -98,7 +98,7 @@ class EtcdCostProperties {
 
     private int created;
 
-    @Tag("long")
+    @Tag("full")
     @Example
     void eachKindOfCostIsBounded() throws IOException {
         aServerSurvives(
@@ -145,7 +145,7 @@ class EtcdCostProperties {
         WATCHES_OF_LONG_KEYS
     }
 
-    @Tag("long")
+    @Tag("full")
     @Example
     void eachKindOfReaderIsBounded() throws IOException {
         aServerSurvivesItsReaders(1_000_000, List.of(Reader.values()));
@@ -182,7 +182,7 @@ class EtcdCostProperties {
     }
 
     /** A hundred megabytes need new files, for the log and for a snapshot. */
-    @Tag("long")
+    @Tag("full")
     @Example
     void idleConnectionsLeaveFileDescriptorsForTheLog() throws IOException {
         Path folder = Files.createTempDirectory("cost");

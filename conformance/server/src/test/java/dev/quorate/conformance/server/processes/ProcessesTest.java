@@ -27,6 +27,7 @@ class ProcessesTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aWaitInVainTellsWhatEachServerDoes(@TempDir Path folder) throws IOException {
         try (Processes servers =

@@ -161,6 +161,7 @@ class TortureTest {
                 || result.validations().values().stream().anyMatch(one -> one.status() == Status.FAILED);
     }
 
+    @Tag("full")
     @Test
     void aServerThatEndsByItselfIsToldOf() throws IOException {
         Result result = torture(
@@ -170,6 +171,7 @@ class TortureTest {
                 () -> result.problems().toString());
     }
 
+    @Tag("full")
     @Test
     void writingALargeStateEndsIfNoServerAnswers() throws IOException {
         LocalServer absent = LocalServer.onFreePorts(1, folder).get(0);

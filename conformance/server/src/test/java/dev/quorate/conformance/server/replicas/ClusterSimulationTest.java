@@ -60,6 +60,7 @@ class ClusterSimulationTest {
         return result;
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"raft, 0", "multi-paxos, 1", "zab, 1"})
     void aSeedRepeatsARun(String protocol, int zookeeper) {
@@ -70,7 +71,7 @@ class ClusterSimulationTest {
                 run(protocol, 3, 1, profile).statistics().all());
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aSwarmOfClustersKeepsEveryProperty(String protocol) {
@@ -93,7 +94,7 @@ class ClusterSimulationTest {
     }
 
     /** Slow tasks have threads of their own. */
-    @Tag("long")
+    @Tag("full")
     @Test
     void aSeedRepeatsARunWithSlowDisks() {
         assertEquals(
@@ -114,7 +115,7 @@ class ClusterSimulationTest {
         return results;
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
@@ -130,7 +131,7 @@ class ClusterSimulationTest {
         results.forEach(result -> assertEquals(1, result.statistics().of("recoveries")));
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressBesideSlowSnapshots(String protocol) {
@@ -179,7 +180,7 @@ class ClusterSimulationTest {
         throw new AssertionError("no run has all of " + events);
     }
 
-    @Tag("long")
+    @Tag("full")
     @Tag("sized")
     @Test
     void anOperatorMayInterruptAnyCommand() {

@@ -12,7 +12,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
 /** Searches with new seeds. {@link ClusterSimulationTest} has fixed ones, which meet each kind of fault. */
-@Tag("long")
+@Tag("full")
 @Tag("sized")
 class ProgressProperties {
     private static final boolean FULL = Boolean.getBoolean("quorate.full");

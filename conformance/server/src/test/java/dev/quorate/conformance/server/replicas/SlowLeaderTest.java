@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three whole servers, each with a client that keeps writing. */
-@Tag("long")
+@Tag("full")
 class SlowLeaderTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private final Environment environment =

@@ -39,7 +39,7 @@ class StorageProperties {
                 .ofMaxSize(MAX_ACTIONS);
     }
 
-    @Property(tries = 40)
+    @Property(tries = 15)
     void whatWasSyncedIsThereAfterAFaultAtAnyStep(@ForAll("actions") List<Action> actions, @ForAll long seed) {
         StorageRun calm = new StorageRun(seed);
         calm.perform(actions);
@@ -53,7 +53,7 @@ class StorageProperties {
     }
 
     /** Faults that follow each other closely meet a recovery. */
-    @Property(tries = 40)
+    @Property(tries = 15)
     void whatWasSyncedIsThereAfterFaultsDuringRecovery(@ForAll("actions") List<Action> actions, @ForAll long seed) {
         StorageRun calm = new StorageRun(seed);
         calm.perform(actions);

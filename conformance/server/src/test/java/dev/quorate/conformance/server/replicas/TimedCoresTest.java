@@ -55,7 +55,7 @@ class TimedCoresTest {
     }
 
     /** Once, such a server of Zab won every election, and was given up every time. No bound is promised, but an end. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("protocols")
     void aMinorityWithLateLinksDoesNotPreventAnElection(String protocol) {

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class HistoryTest {
     private static final int CLIENTS = 6;
-    private static final int FAULTS = Boolean.getBoolean("quorate.full") ? 12 : 4;
+    private static final int MANY_FAULTS = 12;
+    private static final int FAULTS = Boolean.getBoolean("quorate.full") ? MANY_FAULTS : 4;
     private static final int ANSWERS = 100;
     private static final int PROBLEMS = 10;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -38,6 +39,7 @@ class HistoryTest {
 
     private final AtomicLong answered = new AtomicLong();
 
+    @Tag("full")
     @Tag("sized")
     @Test
     void clientsOfQuorateSeeOneOrderOfChanges() throws Exception {
@@ -60,7 +62,7 @@ class HistoryTest {
             check(
                     cluster.addresses(),
                     false,
-                    clients -> ProcessFaults.cause(cluster.servers(), FAULTS, this::hasSeenEnough, TIMEOUT));
+                    clients -> ProcessFaults.cause(cluster.servers(), MANY_FAULTS, this::hasSeenEnough, TIMEOUT));
         }
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Uses a server as Kubernetes' API server does. */
-@Tag("long")
+@Tag("full")
 @ParameterizedClass
 @EnumSource(Product.class)
 class KubernetesTest {

@@ -57,6 +57,7 @@ class OracleProperties {
         compare(requests, Cluster::channel);
     }
 
+    @Tag("full")
     @Property(seed = "3", tries = 15, edgeCases = EdgeCasesMode.NONE)
     void soDoClientsThatSpeakJson(@ForAll("requests") List<Message> requests)
             throws InterruptedException, ExecutionException {

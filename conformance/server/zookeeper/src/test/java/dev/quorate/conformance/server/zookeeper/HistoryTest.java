@@ -37,7 +37,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class HistoryTest {
     private static final int CLIENTS = 6;
-    private static final int FAULTS = Boolean.getBoolean("quorate.full") ? 12 : 4;
+    private static final int MANY_FAULTS = 12;
+    private static final int FAULTS = Boolean.getBoolean("quorate.full") ? MANY_FAULTS : 4;
     private static final int ANSWERS = 100;
     private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -47,6 +48,7 @@ class HistoryTest {
 
     private final AtomicLong answered = new AtomicLong();
 
+    @Tag("full")
     @Tag("sized")
     @Test
     void clientsOfQuorateSeeOneOrderOfTransactions() throws Exception {
@@ -71,7 +73,7 @@ class HistoryTest {
             check(
                     servers.addresses(),
                     HistoryTest::withoutSyncsOfOldLeaders,
-                    clients -> ProcessFaults.cause(servers, FAULTS, this::hasSeenEnough, TIMEOUT));
+                    clients -> ProcessFaults.cause(servers, MANY_FAULTS, this::hasSeenEnough, TIMEOUT));
         }
     }
 

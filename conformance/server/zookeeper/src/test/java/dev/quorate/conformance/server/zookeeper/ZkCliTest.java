@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types commands into zkCli, as a person would. */
-@Tag("long")
+@Tag("full")
 class ZkCliTest {
     private static final int SECONDS = 60;
 
