@@ -488,7 +488,7 @@
             <systemPropertyVariables>
               <!-- Two JVMs would overwrite each other's record of failures. A failed property prints its seed. -->
               <jqwik.database/>
-              <jqwik.reporting.onlyFailures>true</jqwik.reporting.onlyFailures>
+              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <!-- Our rules go by the names of packages and classes. Reading all libraries would take most of their time. -->
               <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
               <quorate.full>${quorate.full}</quorate.full>
@@ -645,6 +645,24 @@
       <properties>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <!-- Otherwise, SLF4J, ArchUnit and jqwik report their settings in each JVM. -->
+                  <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+                  <org.slf4j.simpleLogger.log.com.tngtech>warn</org.slf4j.simpleLogger.log.com.tngtech>
+                  <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
+                  <jqwik.failures.after.default>RANDOM_SEED</jqwik.failures.after.default>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- Adds to each library what Maven Central demands: sources, Javadoc, a POM without parents. And a bill of materials. -->
