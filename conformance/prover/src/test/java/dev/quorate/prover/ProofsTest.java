@@ -72,7 +72,7 @@ class ProofsTest {
                         "zab-read-rules")));
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("proofs")
     void theProofHolds(Model proof) {
@@ -87,7 +87,7 @@ class ProofsTest {
     }
 
     /** The tests of the suite check that these models have the violation that they expect. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("lowestRules")
     void eachGuardHasAModelThatIsUnsafeWithoutIt(Model proof) {

@@ -65,13 +65,14 @@ class StepsTest {
         return proofs().stream().filter(model -> model.size() == Size.SMALL);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("smallProofs")
     void theFirstStatesAgree(Model model) {
         search(model, Translator::new, 5, false);
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("proofs")
     void stepsOfMostActionsAgree(Model model) {

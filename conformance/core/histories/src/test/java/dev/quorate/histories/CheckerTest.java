@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -410,6 +411,7 @@ class CheckerTest {
     }
 
     /** Each of these could take effect before any other. A naive search would try all subsets. */
+    @Tag("long")
     @Test
     void manyOperationsWithUnknownOutcomeAreCheckedQuickly() {
         for (int i = 0; i < 100; i++) {
@@ -451,6 +453,7 @@ class CheckerTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"register", "cas-register", "key-value"})
     void aLongHistoryIsDecided(String model) {

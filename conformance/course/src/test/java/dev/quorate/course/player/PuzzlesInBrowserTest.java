@@ -102,7 +102,7 @@ class PuzzlesInBrowserTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aReaderCanReadTheBug() throws IOException {
         open(Repository.ROOT.resolve("traces/puzzles/lose-the-newer-write.txt"));
         String sources = reader.text("#puzzle-task .sources");
@@ -110,7 +110,7 @@ class PuzzlesInBrowserTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aReaderRunsOutOfMovesAndTriesAgain() throws IOException {
         Puzzle puzzle = open(Repository.ROOT.resolve("traces/puzzles/always-answer.txt"));
         for (int i = 0; i < 3; i++) {
@@ -132,7 +132,7 @@ class PuzzlesInBrowserTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void neitherUndoNorAReloadPassesTheSolutionOffAsTheReadersOwn() throws IOException {
         open(Repository.ROOT.resolve("traces/puzzles/always-answer.txt"));
         move("crash n1");
@@ -164,7 +164,7 @@ class PuzzlesInBrowserTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aQuickClickOnANodeDoesNotCutTheLastMoveShort() throws IOException {
         open(Repository.ROOT.resolve("traces/puzzles/always-answer.txt"));
         move("propose n1 x");

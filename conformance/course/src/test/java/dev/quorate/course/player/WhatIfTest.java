@@ -85,6 +85,7 @@ class WhatIfTest {
         assertEquals(link, browser.ask("location.hash"));
     }
 
+    @Tag("full")
     @Test
     void movesCanBeUndone() {
         reader.show(0, 14);
@@ -105,6 +106,7 @@ class WhatIfTest {
         assertEquals(14L, browser.ask("player.step"));
     }
 
+    @Tag("full")
     @Test
     void anotherNodeLeadsAfterTheLeaderCrashes() {
         reader.show(1, 4);
@@ -117,6 +119,7 @@ class WhatIfTest {
         assertTrue(reader.text(STATUS).endsWith(" leads."), reader.text(STATUS));
     }
 
+    @Tag("full")
     @Test
     void theKeyboardReachesTheMenuAndReturnsToThePicture() {
         reader.show(1, 4);
@@ -129,6 +132,7 @@ class WhatIfTest {
         assertEquals("n1 crashes", reader.text("#sentence"));
     }
 
+    @Tag("full")
     @Test
     void aClickOnANodeIsNotLostWhileStepsPlay() {
         reader.show(0, 14);
@@ -138,6 +142,7 @@ class WhatIfTest {
         assertEquals(true, browser.ask("document.querySelector('#menu:popover-open') !== null"));
     }
 
+    @Tag("full")
     @Test
     void aClickOnAButtonIsNotLostWhileStepsPlay() {
         reader.show(0, 14);
@@ -145,6 +150,7 @@ class WhatIfTest {
         assertEquals(List.of("stabilize"), browser.ask("(play(false), whatIf.moves)"));
     }
 
+    @Tag("full")
     @Test
     void aDoubleClickMakesOneMove() {
         reader.show(0, 14);
@@ -172,6 +178,7 @@ class WhatIfTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aViolatedPropertyIsNamedAtOnce() {
         // The planted fault has committed an entry of an older term. Correct code overwrites it.

@@ -168,6 +168,7 @@ class CourseTest {
     }
 
     /** Only one chapter's players are loaded here; the last tier loads all. */
+    @Tag("full")
     @Test
     void everyChapterFitsAPhoneAndADesktop() throws IOException {
         Browser browser = newTab();
@@ -187,6 +188,7 @@ class CourseTest {
         browser.await("whatIf.moves.join() === 'crash n1'");
     }
 
+    @Tag("full")
     @Test
     void eachProtocolOfTheLivingClusterReplacesAKilledLeader() {
         Browser browser = open("living.html");

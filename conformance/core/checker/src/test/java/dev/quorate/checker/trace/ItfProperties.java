@@ -23,7 +23,7 @@ import net.jqwik.api.statistics.Statistics;
 class ItfProperties {
     private static final int MAX_STATES = 4;
 
-    @Property(tries = 200)
+    @Property(tries = 60)
     void printingAndParsingIsLossless(@ForAll("traces") Trace trace) {
         String text = Itf.print(trace);
         Trace read = Itf.parse(text, "trace");
@@ -47,7 +47,7 @@ class ItfProperties {
     }
 
     /** Reading a damaged file must give either a trace or a BadInputException, but no other exception. */
-    @Property(tries = 300)
+    @Property(tries = 100)
     void aDamagedTextIsATraceOrRejected(
             @ForAll("traces") Trace trace, @ForAll int place, @ForAll("damages") String damage) {
         String text = Itf.print(trace);

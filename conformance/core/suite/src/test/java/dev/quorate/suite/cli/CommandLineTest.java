@@ -165,6 +165,7 @@ class CommandLineTest {
         assertEnds(2, check(MODEL + "CONSTANT M = 3\n"), "unknown constant M: not declared in Counter.tla");
     }
 
+    @Tag("long")
     @Test
     void aSpecThatTlcCannotCheckIsBadInput() throws IOException {
         assertEnds(2, check(MODEL.replace("CONSTANT N = 5", "")), "The constant parameter N is not assigned a value");
@@ -226,7 +227,7 @@ class CommandLineTest {
                 "differs   nodes[n1].currentTerm: the trace 9, the code 1");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void theCommittedTracesReplay() {
         assertEnds(0, run("conform", "../../../traces"), "traces as expected");
@@ -246,6 +247,7 @@ class CommandLineTest {
         assertEnds(1, run("conform", "raft", wrong.toString()), ".role: the spec Leader, the log Candidate");
     }
 
+    @Tag("long")
     @Test
     void anInvalidLogIsBadInput() throws IOException {
         Path torn = Files.writeString(

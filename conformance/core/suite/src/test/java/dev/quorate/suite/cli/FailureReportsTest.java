@@ -83,6 +83,7 @@ public class FailureReportsTest {
         run.assertEnds(1, "the code throws java.lang.IllegalStateException: no ballot box at");
     }
 
+    @Tag("full")
     @Test
     void anExceptionInTheJdkIsTracedToTheCodeThatCallsIt() {
         PlantedBug bug = planted("handleRequestVote", "noFirstVoter");
@@ -94,6 +95,7 @@ public class FailureReportsTest {
         run(bug, "conform", "raft/refinement", "--output", folder.toString()).assertEnds(1, place);
     }
 
+    @Tag("full")
     @Test
     void aViolationInALongRunFitsOnAScreen() {
         PlantedBug bug = BugCatalog.find("raft/never-truncates").orElseThrow().plant();
@@ -105,6 +107,7 @@ public class FailureReportsTest {
         lines.forEach(line -> assertTrue(line.length() <= 120, line));
     }
 
+    @Tag("full")
     @Test
     void conformReportsTheGravestDifferenceAndCountsTheOthers() {
         Run run = run(planted("receive", "noMail"), "conform", "raft/refinement", "--output", folder.toString());

@@ -6,11 +6,13 @@ import dev.quorate.checker.Repository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A check of stale classes would be a wrong "ok". Like Maven, the stand-in keeps a newer class, and an equal jar. */
+@Tag("long")
 class LauncherBuildTest {
     private static final String CLONE = """
             set -euo pipefail

@@ -118,7 +118,7 @@ class NewerTlcTest {
     }
 
     /** Once, a fold had the order of the Java code although TLC, without that code, takes the opposite one. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             FiniteSetsExt ; FoldSet(F(_,_),b,s)   ; FoldSet(LAMBDA x, last : x, 0, {n, 9}) = 9
@@ -199,7 +199,7 @@ class NewerTlcTest {
                 .assertEnds(2, "cannot evaluate Statistics!ChiSquare");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void whatTlaCannotExpressIsNoString() throws IOException {
         Files.writeString(specs().resolve("in.json"), "[null, 3000000000, 3000000000.0]");
@@ -215,7 +215,7 @@ class NewerTlcTest {
                 .assertEnds(2, "which a constant definition has read");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void jsonIsReadAndWrittenBesideTheSpec() throws IOException {
         Files.writeString(specs().resolve("in.ndjson"), "{\"a\": [1, true]}\n\n\"b\"\n");

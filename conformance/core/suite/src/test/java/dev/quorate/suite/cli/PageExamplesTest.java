@@ -59,7 +59,7 @@ public class PageExamplesTest {
                 shown -> follow(isClaims(shown) ? listed(shown) : shown));
     }
 
-    @Tag("long")
+    @Tag("full")
     @TestFactory
     protected Stream<DynamicTest> soDoTheSlowCommands() {
         return tests(commands(pages()).filter(PageExamplesTest::isSlow), PageExamplesTest::follow);

@@ -97,7 +97,7 @@ class ReportTest {
         assertTrue(Files.exists(folder.resolve("report/traces/raft/loose.html")));
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aProtocolWithCodeIsConfirmedAndSimulated() throws IOException {
         Run.of(

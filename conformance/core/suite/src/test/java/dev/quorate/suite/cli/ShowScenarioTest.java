@@ -227,7 +227,7 @@ class ShowScenarioTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void withoutAFileTheCommittedScenariosAreListed() {
         Run.of("show").assertEnds(0, "raft-figure-8 ");

@@ -29,7 +29,7 @@ class SimulateCommandTest {
         assertEnds(0, validate(one), "conform: 1 log");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aLogWithCompactionsAndReadsIsValidAndHasShortLines() throws IOException {
         Path log = folder.resolve("log.ndjson");
@@ -59,6 +59,7 @@ class SimulateCommandTest {
         assertEnds(0, run("conform", "zab-complete", log.toString()), "conform: 1 log");
     }
 
+    @Tag("long")
     @Test
     void aChangedFieldInALogIsFound() throws IOException {
         Path log = folder.resolve("log.ndjson");
@@ -90,7 +91,7 @@ class SimulateCommandTest {
         assertEnds(2, run("simulate", "abd", "--consistency", "sequential"), "abd has none");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void readsFromAnyNodeAreNotSequentiallyConsistent() {
         assertEnds(0, simulateReads("raft", "any", "--steps", "50000"), "client requests: ok");
@@ -100,7 +101,7 @@ class SimulateCommandTest {
                 "not sequentially consistent");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void readsAfterASyncAreNotLinearizable() {
         // Few requests arrive. So a leader that is cut off may not notice, and still answers a sync.
@@ -129,12 +130,13 @@ class SimulateCommandTest {
         assertEnds(2, simulateReads("raft", "sync"), "this protocol has none");
     }
 
+    @Tag("long")
     @Test
     void quorumReadsAreLinearizable() {
         assertEnds(0, simulateReads("zab-complete", "quorum", "--steps", "50000"), "linearizable: ok");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void readsBehindAWriteAreLinearizable() {
         assertEnds(0, simulateReads("zab-complete", "behind-write", "--steps", "50000"), "linearizable: ok");
@@ -183,6 +185,7 @@ class SimulateCommandTest {
         return Run.of(arguments);
     }
 
+    @Tag("long")
     @Test
     void aWalkSaysWhetherTlcHasConfirmedIt() {
         assertEnds(

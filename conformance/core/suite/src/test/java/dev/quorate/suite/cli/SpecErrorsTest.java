@@ -34,7 +34,7 @@ class SpecErrorsTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             INIT Init NEXT Fetching                 | 2 | Shelf.tla:5:5  | Head to the empty sequence

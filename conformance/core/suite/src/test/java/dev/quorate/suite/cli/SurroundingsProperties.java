@@ -59,7 +59,7 @@ class SurroundingsProperties {
         return RandomSpec.all();
     }
 
-    @Tag("long")
+    @Tag("full")
     @Property(tries = 3, seed = "1", shrinking = ShrinkingMode.OFF)
     void noSurroundingsChangeAVerdict(@ForAll("specs") RandomSpec spec, @ForAll Random choices) throws IOException {
         random = choices;

@@ -78,7 +78,7 @@ class TlcHabitsTest {
                 .assertEnds(1, "1,114,369 states");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void anActionAsTheArgumentOfFairnessIsNoErrorInTheSpec() {
         box.model("""
@@ -97,7 +97,7 @@ class TlcHabitsTest {
         Next == x < 3 /\\ x' = x + 1 /\\ Both(IF TLCSet(1, TLCGet(1) + 1) THEN TLCGet(1) + x' ELSE 0)""", "INIT Init NEXT Next INVARIANT Same").check().assertEnds(0, "4 states");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aCycleIsFoundBeforeALevelOfMillions() {
         box.model("""
@@ -107,7 +107,7 @@ class TlcHabitsTest {
                 .assertEnds(1, "violates Long", "65,793 states");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void statesThatAreTooSlowForACheckOfLivenessNameTheWayOut() {
         box.model("""
@@ -129,7 +129,7 @@ class TlcHabitsTest {
                 .assertEnds(1, "violates Down", "x' = 299");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void successorsMayHaveValuesOfDifferentKinds() {
         box.model("""
@@ -160,7 +160,7 @@ class TlcHabitsTest {
         Spec == n = 0 /\\ [][Next]_n /\\ WF_n(Next) /\\ \\A p \\in {} : SF_n(Next)""", "SPECIFICATION Spec PROPERTY Ends").check().assertEnds(0, "verified");
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         1                          | 0 | not liveness
@@ -200,7 +200,7 @@ class TlcHabitsTest {
         box.check("--simulate", "--depth", "0").assertEnds(2, "--depth 0");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aSimulationGoesOnWithinTheConstraints() {
         String spec = """
@@ -225,7 +225,7 @@ class TlcHabitsTest {
         box.check("--workers", "2").assertEnds(2, "--workers 1");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aSampleBesideTheSpecDoesNotHideTheLogInTheWorkingFolder() {
         box.write("specs/pom.xml", "1");
@@ -234,7 +234,7 @@ class TlcHabitsTest {
                 .assertEnds(1, "exist;");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aCounterexampleIsWholeAndKeepsToTheConstraints() {
         String spec = """
@@ -274,7 +274,7 @@ class TlcHabitsTest {
                 .assertEnds(1, "violates Inv");
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"Follows, 3", "Follows Early, 1"})
     void anInvariantMayDemandThatTheNextLineFits(String invariants, int line) {
@@ -332,7 +332,7 @@ Next == x' = [i \\in 1..Len(x) + 1 |-> [a |-> i, b |-> %s]]""".formatted(field),
     }
 
     /** The files are those of the page. */
-    @Tag("long")
+    @Tag("full")
     @Test
     void aLogWithOneWrongLineFailsWithThatLine() throws IOException {
         Pattern.compile("(?s)`(\\w+\\.\\w+)`:\n\n```\\w*\n(.*?)```")
@@ -362,7 +362,7 @@ Next == x' = [i \\in 1..Len(x) + 1 |-> [a |-> i, b |-> %s]]""".formatted(field),
         box.check().assertEnds(0, "verified");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aTraceSpecMayAskForTheQueueAndTheWorkers() {
         String follow = """

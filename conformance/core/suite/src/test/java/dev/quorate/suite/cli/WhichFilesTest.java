@@ -82,7 +82,7 @@ class WhichFilesTest {
         box.check().assertEnds(1, "violates Inv", "Java overrides from " + box.folder() + "/lib");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void whatFollowsAnOfficialTlcIsPartOfTheLibrary() {
         String tools = ModuleFiles.onClassPath("tlc2/TLC.class").orElseThrow() + File.pathSeparator + box.folder();
@@ -112,7 +112,7 @@ class WhichFilesTest {
         box.check().assertEnds(1, "violates Inv");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void anEditedModuleOnTheClassPathCounts() throws IOException {
         Map<String, String> environment = Map.of("QUORATE_CLASSPATH", box.folder() + "/lib");
@@ -122,7 +122,7 @@ class WhichFilesTest {
     }
 
     /** The two letters in JSON have the same low byte. So many states wait that TLC writes them to its disk. */
-    @Tag("long")
+    @Tag("full")
     @Test
     void stringsBeyondAsciiStayApartInAnyLocale() throws IOException {
         Map<String, String> ascii = Map.of("LC_ALL", "C");

@@ -80,7 +80,7 @@ class WrongVerdictsTest {
         check(CASES, name).assertEnds(status, message);
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             HiddenFilter | 1 | violates Inv
@@ -135,7 +135,7 @@ class WrongVerdictsTest {
         check(CASES, "Endless", "--timeout", "1s", "--engine", engine).assertEnds(3, "the time limit of 1 s is over");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aCounterexampleMayContainALargeSet() {
         check(CASES, "PowerSet").assertEnds(1, "violates Inv");
@@ -246,7 +246,7 @@ class WrongVerdictsTest {
         assertEquals(followed, Files.readString(folder.resolve(name)));
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aLoopKeepsTheRefusedStepThatTlcLeavesOut() throws Exception {
         String name = "traces/raft-complete/no-check-quorum.itf.json";
@@ -294,7 +294,7 @@ class WrongVerdictsTest {
     }
 
     /** Each kind of lazy constant, in each way that it can reach an action. All workers first need it at the same time. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
         Mixed(0)                                               ; Cardinality(C) = 4000

@@ -64,6 +64,7 @@ class HistoryInBrowserTest {
                 text("chosen"));
     }
 
+    @Tag("full")
     @Test
     void onlyAFewOfTenThousandOperationsAreDrawn() throws IOException {
         browser.resize(1200, 900);
@@ -74,12 +75,14 @@ class HistoryInBrowserTest {
         assertTrue(elements < 1_000, elements + " elements");
     }
 
+    @Tag("full")
     @Test
     void aHistoryMayHaveMoreOperationsThanAFunctionHasArguments() throws IOException {
         open(stale(150_000));
         assertTrue(text("verdict").startsWith("150,001 operations"), text("verdict"));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
     void everyoneCanUseThePage(String scheme) throws IOException {

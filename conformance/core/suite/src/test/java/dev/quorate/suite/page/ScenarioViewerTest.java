@@ -92,6 +92,7 @@ class ScenarioViewerTest {
         assertEquals(List.of(), browser.errors());
     }
 
+    @Tag("full")
     @Test
     void eachParagraphShowsWhatItsStepsHaveDone() {
         assertEquals("Two sides. Only one has a majority.", text("#narration"));
@@ -121,6 +122,7 @@ class ScenarioViewerTest {
         assertEquals("A partition.", text("#narration"));
     }
 
+    @Tag("full")
     @Test
     void theMessagesOfABroadcastArriveTogether() {
         browser.prefer("prefers-reduced-motion", "no-preference");
@@ -130,6 +132,7 @@ class ScenarioViewerTest {
         assertEquals("0,1,5,9", browser.ask("seen.join()"));
     }
 
+    @Tag("full")
     @Test
     void anEmbeddedPageIsCompactAndTellsItsHeight() {
         assertFalse(element("#values").isDisplayed());

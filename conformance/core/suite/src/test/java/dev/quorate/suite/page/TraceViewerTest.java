@@ -69,6 +69,7 @@ class TraceViewerTest {
         assertEquals(List.of(), browser.errors());
     }
 
+    @Tag("full")
     @Test
     void theKeyboardIsEnough() {
         press(Keys.ARROW_RIGHT, Keys.ARROW_RIGHT, Keys.ARROW_RIGHT);
@@ -89,6 +90,7 @@ class TraceViewerTest {
         assertEquals("Play", browser.ask("document.querySelector('#play .spoken').textContent"));
     }
 
+    @Tag("full")
     @Test
     void theWrongStepsAreOneClickAway() {
         assertTrue(text("verdict").startsWith("Violates StateMachineSafety in step 50."));
@@ -106,6 +108,7 @@ class TraceViewerTest {
         assertEquals("n1 commitIndex\n1\nthe Java code: 0", text("values-table"));
     }
 
+    @Tag("full")
     @Test
     void aFilterStopsOnlyWhereItMatches() {
         browser.driver().findElement(By.tagName("summary")).click();
@@ -120,6 +123,7 @@ class TraceViewerTest {
         assertFalse(text("values-table").contains("n1 commitIndex"), text("values-table"));
     }
 
+    @Tag("full")
     @Test
     void aLogThatTheSpecDoesNotExplainLeadsToItsLastStep() throws IOException {
         String log = Files.readString(Repository.TRACES.root().resolve("raft/logs/five-nodes.ndjson"));
@@ -160,6 +164,7 @@ class TraceViewerTest {
         assertEquals("Step 50 of 50", text("position"));
     }
 
+    @Tag("full")
     @Test
     void messagesMoveUnlessTheReaderPrefersCalm() {
         assertEquals(2L, browser.ask("(player.goTo(1), document.getAnimations().length)"));
@@ -169,6 +174,7 @@ class TraceViewerTest {
         browser.prefer("prefers-reduced-motion", "no-preference");
     }
 
+    @Tag("full")
     @Test
     void droppedFilesOpen() throws IOException {
         drop("split.itf.json", Files.readString(Repository.TRACES.root().resolve("raft/split-vote" + Traces.SUFFIX)));
@@ -187,6 +193,7 @@ class TraceViewerTest {
         assertEquals("big\n0 → 5", text("values-table"));
     }
 
+    @Tag("full")
     @Test
     void aLoopGoesOn() throws IOException {
         drop("loop", Files.readString(Repository.TRACES.root().resolve("raft/endless-split-vote" + Traces.SUFFIX)));
@@ -196,6 +203,7 @@ class TraceViewerTest {
         assertEquals("Step 2 of 12", text("position"));
     }
 
+    @Tag("full")
     @Test
     void aLostMessageNamesTheNodesThatMissIt() throws IOException {
         String trace = "majority-register/a-late-write-replaces-the-last" + Traces.SUFFIX;
@@ -205,6 +213,7 @@ class TraceViewerTest {
         assertEquals("Write from n1 to n3 is lost", text("sentence"));
     }
 
+    @Tag("full")
     @Test
     void theMachineryOfAModelIsNotShownAsLostMessages() throws IOException {
         String forward = "player.states.map(() => (byId('forward').click(), byId('sentence').textContent)).join()";
@@ -216,6 +225,7 @@ class TraceViewerTest {
         assertEquals(0L, browser.ask("document.querySelectorAll('#stage .loss, #lanes .cross').length"));
     }
 
+    @Tag("full")
     @Test
     void rolesCanBeReadOnAPhone() throws IOException {
         browser.resize(390, 844);
@@ -227,6 +237,7 @@ class TraceViewerTest {
                 browser.ask("[...document.querySelectorAll('#stage .role')].map(role => role.textContent).join(' ')"));
     }
 
+    @Tag("full")
     @Test
     void aSpecOfSomebodyElseHasNodesToo() {
         drop("ring.itf.json", """
@@ -239,6 +250,7 @@ class TraceViewerTest {
         assertTrue(text("stage").contains("colour black"), text("stage"));
     }
 
+    @Tag("full")
     @Test
     void messagesOfOtherSpecsMove() {
         // As in many specs: a bag of messages with names of their own, and an event that is only a name.
@@ -277,6 +289,7 @@ class TraceViewerTest {
         assertEquals("Step 0 of 50", text("position"));
     }
 
+    @Tag("full")
     @Test
     void aFileThatIsGoneIsExplained() {
         browser.ask("File.prototype.text = () => Promise.reject(new DOMException('gone', 'NotFoundError'))");
@@ -295,6 +308,7 @@ class TraceViewerTest {
         assertEquals(List.of(), browser.barriers());
     }
 
+    @Tag("full")
     @Test
     void aPhoneShowsThePageWithoutScrollingSideways() {
         browser.resize(360, 800);
@@ -305,6 +319,7 @@ class TraceViewerTest {
                 browser.ask("[...document.querySelectorAll('pre')].some(code => code.scrollWidth > code.clientWidth)"));
     }
 
+    @Tag("full")
     @Test
     void aSavedPictureNeedsNoStyle() {
         String picture = (String) browser.ask("pictureOf(document.getElementById('stage'), 'A <title>')");

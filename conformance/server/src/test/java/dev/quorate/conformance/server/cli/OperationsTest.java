@@ -93,6 +93,7 @@ class OperationsTest {
         assertTrue(output.endsWith("greeting\nagain\n"), output);
     }
 
+    @Tag("full")
     @Test
     void systemdIsToldWhenTheServerIsReady() throws IOException, InterruptedException {
         String command = Files.readAllLines(SERVER.resolve("quorate.service")).stream()
