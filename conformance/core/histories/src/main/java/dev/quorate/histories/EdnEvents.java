@@ -180,7 +180,8 @@ final class EdnEvents {
             if (!line.contains("#") && !line.contains("/") && !line.contains("0x")) {
                 return line;
             }
-            return CLOJURE.matcher(line).replaceAll(found -> found.group(1) != null ? "$1" : "a-value-beyond-EDN");
+            return CLOJURE.matcher(line)
+                    .replaceAll(found -> found.group(1) != null ? "$1" : "not-EDN-in-column-" + (found.start() + 1));
         }
 
         @Override

@@ -78,7 +78,7 @@ class HistoryReaderTest {
     @Test
     void whatClojurePrintsBeyondEdnDoesNotMatterInOtherFields() {
         String fields =
-                ":client #object[java.lang.Object 0x3f3c966c \"a 0x1\"], :skew -3/2, :is #\"a\\d+\", :by #'a/b, :max ##Inf";
+                ":client #object[java.lang.Object 0x3f3c966c \"a 0x1\"], :skew #{-3/2 1/2}, :is #\"a\\d+\", :by #'a/b, :max ##Inf";
         assertEquals(read(EDN), read(EDN.replace(":time 10", fields)));
         assertEquals(
                 "process 0: write \"a 3/2\"",

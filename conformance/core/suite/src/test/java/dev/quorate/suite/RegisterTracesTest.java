@@ -17,8 +17,8 @@ class RegisterTracesTest {
         "majority-register/stale-read, NO",
         "majority-register/atomic, NO",
         "majority-register/new-old-new, NO",
-        // The nodes hold different values, but no client reads them.
-        "majority-register/diverged, YES"
+        // The nodes hold different values, but no client has got an answer.
+        "majority-register/diverged, UNKNOWN"
     })
     void theHistoryIsLinearizable(String model, Verdict verdict) {
         assertEquals(verdict, TraceHistory.verdict(Itf.read(Repository.TRACES.fileOf(Repository.model(model)))));

@@ -8,6 +8,7 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Progress;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.Alias;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TimeLimit;
@@ -118,7 +119,10 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         }
         Found found = withNamedProperty(search(model, Long.MAX_VALUE));
         TlcResult result = found.search.result();
-        if (result.hasNoStates() && ModelFile.hasBehaviours(model.text())) {
+        // To evaluate only an expression, the TLA+ Toolbox writes a false initial predicate, and marks it.
+        if (result.hasNoStates()
+                && ModelFile.hasBehaviours(model.text())
+                && !TextFile.readLeniently(model.module()).contains("@modelBehaviorNoSpec")) {
             result = result.lacking("any behaviour, because no initial state is within the model");
         }
         ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);

@@ -35,7 +35,7 @@ public record ModelOutcome(
         Optional<String> byTlc,
         Optional<String> checkedOn) {
     private static final String ACCEPT =
-            "To accept that, give the configuration this line, in place of any other @expect:  \\* @expect undecided";
+            "The configuration can accept that with  \\* @expect undecided  or only for simulations with  \\* @simulate undecided";
 
     ModelOutcome(
             Model model,

@@ -37,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks a folder of specs as plain TLC would, and compares the results with those in the {@link Tags} of each configuration.
@@ -191,11 +192,15 @@ public final class FolderChecks {
         while (!taken.add(spec + "/" + file.getFileName())) {
             spec += "+";
         }
-        Extent accepted = tags.get("expect").equals(Optional.of("undecided")) ? Extent.UNDECIDED : Extent.VERIFIED;
+        boolean isSimulated = setting.checks().tlc().simulation().isPresent();
+        Extent accepted = Stream.of(tags.get("expect"), tags.get("simulate").filter(_ -> isSimulated))
+                        .anyMatch(Optional.of("undecided")::equals)
+                ? Extent.UNDECIDED
+                : Extent.VERIFIED;
         // Without a number of states, that tag was written by hand, and does not make the other models need results.
         boolean isRecorded = !recording
                 && (accepted == Extent.UNDECIDED ? tags.get("distinct").isPresent() : tags.hasResult())
-                && setting.checks().tlc().simulation().isEmpty();
+                && !isSimulated;
         Path module = found.module().orElse(file);
         Model model =
                 ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.of(accepted));
@@ -295,7 +300,8 @@ public final class FolderChecks {
                 () -> checks.check(model, new RecordedResult(checks, recording, recorded.contains(model)), progress);
         ModelOutcome outcome =
                 recording ? search.get() : settings.get(model).cache().ofPlain(model, getClass(), search);
-        if (!recorded.isEmpty() && !recorded.contains(model) && outcome.status() != Status.BAD_INPUT) {
+        boolean hasTag = recorded.contains(model) || model.expectation().extent() == Extent.UNDECIDED;
+        if (!recorded.isEmpty() && !hasTag && outcome.status() != Status.BAD_INPUT) {
             outcome = outcome.with(model.file() + " has no recorded result; add it with --record");
         }
         if (outcome.result().hasNoStates()) {

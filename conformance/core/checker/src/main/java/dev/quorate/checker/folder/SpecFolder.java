@@ -185,9 +185,7 @@ public final class SpecFolder {
     }
 
     private static List<Configuration> inFolder(Path root, Stream<Path> all) {
-        // Emacs marks a file that it edits with a hidden link that leads nowhere.
-        List<Path> files = all.filter(file -> Files.isRegularFile(file) || !Folders.isHidden(file))
-                .toList();
+        List<Path> files = all.toList();
         Set<Path> withModules =
                 files.stream().filter(SpecFolder::isModule).map(Path::getParent).collect(Collectors.toSet());
         return files.stream()
@@ -230,7 +228,11 @@ public final class SpecFolder {
 
     private static List<Path> modulesIn(Path folder) {
         return Files.isReadable(folder)
-                ? Catalog.list(folder).stream().filter(SpecFolder::isModule).toList()
+                ? Catalog.list(folder).stream()
+                        .filter(file -> isModule(file)
+                                && !Folders.isHidden(file)
+                                && !name(file).contains("_TTrace_"))
+                        .toList()
                 : List.of();
     }
 

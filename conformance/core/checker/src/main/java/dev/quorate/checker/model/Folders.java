@@ -5,7 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,7 +39,7 @@ public final class Folders {
      * @throws UncheckedIOException if a folder cannot be listed
      */
     public static Stream<Path> files(Path folder) {
-        return files(folder, _ -> true, List.of());
+        return files(folder, _ -> true, new HashSet<>());
     }
 
     /**
@@ -50,19 +51,29 @@ public final class Folders {
         return files(
                 folder,
                 below -> Files.isReadable(below) && folder.relativize(below).getNameCount() < depth,
-                List.of());
+                new HashSet<>());
     }
 
-    private static Stream<Path> files(Path folder, Predicate<Path> isWanted, List<Path> above) {
-        Path real = Project.real(folder);
-        if (above.stream().anyMatch(each -> each.startsWith(real))) {
-            return Stream.empty();
-        }
-        List<Path> way = Stream.concat(above.stream(), Stream.of(real)).toList();
+    private static Stream<Path> files(Path folder, Predicate<Path> isWanted, Set<Path> followed) {
+        // Emacs marks a file that it edits with a hidden link that leads nowhere.
         return Catalog.list(folder).stream()
-                .flatMap(file -> Files.isDirectory(file) && !isHidden(file) && !isOwn(file) && isWanted.test(file)
-                        ? files(file, isWanted, way)
+                .filter(file -> !isHidden(file) || Files.exists(file))
+                .flatMap(file -> Files.isDirectory(file)
+                                && !isHidden(file)
+                                && !isOwn(file)
+                                && isWanted.test(file)
+                                && isNew(file, followed)
+                        ? files(file, isWanted, followed)
                         : Stream.of(file));
+    }
+
+    /** Each link is followed once, and none that leads back up. Otherwise files would repeat, perhaps for ever. */
+    private static boolean isNew(Path folder, Set<Path> followed) {
+        if (!Files.isSymbolicLink(folder)) {
+            return true;
+        }
+        Path parent = Project.real(folder.toAbsolutePath().getParent());
+        return !parent.startsWith(Project.real(folder)) && followed.add(parent.resolve(folder.getFileName()));
     }
 
     public static boolean isHidden(Path file) {

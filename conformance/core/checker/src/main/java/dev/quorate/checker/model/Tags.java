@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * \* @conform no                 do not check code against this model: it disables steps that the protocol allows
  * \* @unreached message Refusal  the exact list of the code's actions and messages that this model is too small to
  *                              reach; another model must reach them
+ * \* @simulate undecided         like @expect undecided, but only for a simulation; not in a catalog
  * \* @skip It takes an hour.     do not check this configuration
  * </pre>
  */
@@ -45,7 +46,7 @@ public final class Tags {
             List.of("conform depth distinct expect generated length module size spec symmetry trace unreached workers"
                     .split(" ", -1));
     private static final List<String> PLAIN_NAMES =
-            List.of("depth", "distinct", "expect", "generated", "length", "module", "skip");
+            List.of("depth", "distinct", "expect", "generated", "length", "module", "simulate", "skip");
 
     private static final Pattern TAG = Pattern.compile("\\\\\\*\\s*@(\\S+)\\s*(.*?)\\s*");
 

@@ -307,7 +307,9 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
 
     private static List<Path> files(Path path) {
         List<Path> files = Files.isDirectory(path)
-                ? Folders.files(path).filter(Files::isRegularFile).toList()
+                ? Folders.files(path)
+                        .filter(file -> !Files.isDirectory(file) && !Folders.isHidden(file))
+                        .toList()
                 : List.of(path);
         if (files.isEmpty()) {
             throw new BadInputException(path + ": this folder contains no files");

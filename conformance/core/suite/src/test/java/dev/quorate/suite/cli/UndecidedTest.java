@@ -75,6 +75,9 @@ class UndecidedTest {
     void aSimulationLeavesNothingOutInSilence() {
         box.model(COUNTER, "PROPERTY Never SPECIFICATION Fair");
         box.check("--simulate", "--behaviours", "1").assertEnds(3, "not checked: the liveness in Never");
+        box.model(COUNTER, "PROPERTY Never SPECIFICATION Impossible \\* @simulate undecided");
+        box.check("--simulate", "--behaviours", "1").assertEnds(0, "not checked: the liveness in Never");
+        box.check().assertEnds(3, NO_FAIR);
         box.model("ASSUME 1 = 2", "").check("--simulate").assertEnds(1, "violates assumption");
     }
 
@@ -83,6 +86,11 @@ class UndecidedTest {
         box.model(COUNTER.replace("n = 0  Next", "n \\in {}  Next"), "INIT Init NEXT Next")
                 .check()
                 .assertEnds(3, "no initial state");
+        box.model(
+                        "VARIABLE n  \\* @modelBehaviorNoSpec:0\nInit == FALSE /\\ n = 0  Next == n' = n",
+                        "INIT Init NEXT Next")
+                .check()
+                .assertEnds(0);
     }
 
     @Test
@@ -112,12 +120,15 @@ class UndecidedTest {
     }
 
     @Test
-    void aHistoryInWhichNothingSucceededIsUndecided() {
+    void aHistoryInWhichNothingSucceededIsUndecided() throws IOException {
+        box.write("histories/.gitkeep", "");
         box.write("histories/below/failed", """
                 {"process":0,"type":"invoke","f":"write","value":1}
                 {"process":0,"type":"fail","f":"write","value":1}
                 """);
         Run.of("history", box.folder() + "/histories").assertEnds(3, "no operation has succeeded");
+        Files.createSymbolicLink(box.folder().resolve("histories/gone"), Path.of("nowhere"));
+        Run.of("history", box.folder() + "/histories").assertEnds(2, "gone: there is no such file");
     }
 
     @Test
