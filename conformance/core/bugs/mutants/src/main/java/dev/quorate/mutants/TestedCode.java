@@ -1,9 +1,8 @@
 package dev.quorate.mutants;
 
-import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

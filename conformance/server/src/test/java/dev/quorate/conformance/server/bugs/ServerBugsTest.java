@@ -54,7 +54,7 @@ class ServerBugsTest extends PlantedBugsTest {
         List<KnownBug> shipped =
                 BUGS.stream().filter(bug -> bug.about().seen().length > 0).toList();
         for (String sentence : List.of(
-                "Other systems have had %d of them:".formatted(shipped.size()),
+                "%d of them repeat bugs of other systems".formatted(shipped.size()),
                 "The comparison of each step finds %d of the %d, simulation %d, and the check of its logs %d."
                         .formatted(
                                 count(shipped, CoreLayer.CONFORM),
