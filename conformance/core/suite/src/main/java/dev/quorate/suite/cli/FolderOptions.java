@@ -101,8 +101,8 @@ final class FolderOptions {
         if (simulate && distributor.isGiven()) {
             throw new BadInputException("--simulate runs on one machine; give each machine another --seed");
         }
-        report.check(Integer.MAX_VALUE);
-        inputs.checkOwnFolder(Integer.MAX_VALUE);
+        report.check(files);
+        inputs.checkOwnFolder(files);
         Console console = new Console();
         Checks given = distributor.in(inputs.checks(inputs.run().home().library(), added(inputs.tlc())));
         // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the

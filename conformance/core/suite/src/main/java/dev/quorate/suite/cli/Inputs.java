@@ -5,6 +5,7 @@ import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Size;
@@ -221,14 +222,24 @@ public final class Inputs {
     }
 
     Path output() {
-        checkOwnFolder(1);
+        checkOwnFolder(List.of());
         return output;
     }
 
-    void checkOwnFolder(int depth) {
+    void checkOwnFolder(List<Path> named) {
         if (!output.equals(ownOutput())) {
-            checkOutputFolder("--output", output, SPECS, depth);
+            checkOutputFolder("--output", output, SPECS, depthOfSpecs(output, named));
         }
+    }
+
+    /** How deep an output folder must be free of specs. It is no forgotten input if the named specs are in it. */
+    static int depthOfSpecs(Path folder, List<Path> named) {
+        return folder == null
+                        || named.stream()
+                                .allMatch(file -> Library.absolute(file)
+                                        .startsWith(folder.toAbsolutePath().normalize()))
+                ? 1
+                : Integer.MAX_VALUE;
     }
 
     Traces traces() {

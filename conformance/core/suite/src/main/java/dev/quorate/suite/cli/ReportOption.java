@@ -25,12 +25,12 @@ final class ReportOption {
 
     /** Reports a folder that cannot be used. Commands call this before their long work starts. */
     void check() {
-        check(1);
+        check(List.of());
     }
 
-    /** @param depth how deep the command would look for specs, if this folder were an input */
-    void check(int depth) {
-        Inputs.checkOutputFolder("--report", folder, Inputs.SPECS, depth);
+    /** @param named the files and folders that the command checks */
+    void check(List<Path> named) {
+        Inputs.checkOutputFolder("--report", folder, Inputs.SPECS, Inputs.depthOfSpecs(folder, named));
         Optional.ofNullable(folder).flatMap(ReportFolder::foreignFile).ifPresent(file -> {
             throw new BadInputException(
                     "--report would replace " + file + ", which is not part of a report; name another folder");

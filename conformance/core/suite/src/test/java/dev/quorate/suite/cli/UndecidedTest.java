@@ -23,6 +23,7 @@ class UndecidedTest {
             EXTENDS Naturals  VARIABLE n
             Init == n = 0  Next == n' = (n + 1) % 4  Small == n < 3  Typed == n \\in Nat  Never == <>(n = 9)
             Fair == Init /\\ [][Next]_n /\\ WF_n(Next)  Returns == []<>(n = 0)  Upwards == n' >= n
+            Each == Init /\\ [][Next]_n /\\ \\A k \\in 0..3 : WF_n(n = k /\\ Next)
             Impossible == Init /\\ [][Next]_n /\\ WF_n(n' = 7)
             """;
     private static final String TYPED = "INIT Init NEXT Next INVARIANT Typed\n";
@@ -38,6 +39,13 @@ class UndecidedTest {
     @ValueSource(strings = {"Fair CONSTRAINT Small", "Fair ACTION_CONSTRAINT Upwards", "Impossible"})
     void livenessWithoutAFairBehaviourIsUndecided(String spec) {
         box.model(COUNTER, "PROPERTY Never SPECIFICATION " + spec).check().assertEnds(3, NO_FAIR);
+    }
+
+    @Test
+    void theEngineFindsAFairBehaviourByItself() {
+        Run run = box.model(COUNTER, "PROPERTY Returns SPECIFICATION Each").check();
+        run.assertEnds(0, "checked: Returns");
+        assertFalse(run.text().contains("checked by TLC"), run.text());
     }
 
     @Tag("long")

@@ -4,8 +4,7 @@ import dev.quorate.checker.tlc.TimeLimit;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
+import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,8 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import tlc2.tool.Action;
-import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.SpecProcessor;
+import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.FairCycle;
 import tlc2.tool.liveness.FairFormula;
 import tlc2.tool.liveness.LiveExprNode;
@@ -157,16 +157,28 @@ final class Liveness {
         return check(solutions, expanded);
     }
 
-    /** Whether the whole graph has a fair behaviour. TLC derives the conditions for one from a model without properties. */
+    /** Whether the whole graph has a fair behaviour. */
     boolean hasFairBehaviour() {
-        ITool tool = worker.expressions.tool();
-        InvocationHandler withoutProperties = (_, method, arguments) ->
-                method.getName().equals("getImpliedTemporals") ? new Action[0] : method.invoke(tool, arguments);
-        ITool fairness = (ITool)
-                Proxy.newProxyInstance(ITool.class.getClassLoader(), new Class<?>[] {ITool.class}, withoutProperties);
+        Tool tool = worker.expressions.tool();
         return tool.getTemporals().length == 0
-                || check(tlc2.tool.liveness.Liveness.processLiveness(fairness), graph.size())
-                        .isPresent();
+                || check(fairness(tool), graph.size()).isPresent();
+    }
+
+    /** The conditions for a fair behaviour. TLC derives them if the model seems to have no temporal properties. */
+    private static OrderOfSolution[] fairness(Tool tool) {
+        Action[] properties = tool.getImpliedTemporals();
+        try {
+            Field field = SpecProcessor.class.getDeclaredField("impliedTemporals");
+            field.setAccessible(true);
+            field.set(tool.getSpecProcessor(), new Action[0]);
+            try {
+                return tlc2.tool.liveness.Liveness.processLiveness(tool);
+            } finally {
+                field.set(tool.getSpecProcessor(), properties);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("unsupported version of TLC: cannot hide its properties", e);
+        }
     }
 
     private Optional<Lasso> check(OrderOfSolution[] conditions, int expanded) {
