@@ -72,7 +72,7 @@ class ProofsTest {
                         "zab-read-rules")));
     }
 
-    @Tag("full")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("proofs")
     void theProofHolds(Model proof) {
