@@ -163,7 +163,7 @@ class TlcHabitsTest {
     @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        1                          | 0 | not liveness
+        1                          | 3 | not checked: the liveness in Ends
         n + RandomElement(100..149) | 1 | Low, after 3 steps
         Deep(n)                    | 3 | a recursion does not end
         """)
