@@ -4,6 +4,7 @@ import dev.quorate.suite.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The invariant here is true, so the result depends only on whether the ASSUMEs are shown to hold. */
 @NeedsSolver
+@Tag("long")
 class WitnessTest {
     private static final String INCOMPLETE = "the model's constants are not shown to satisfy ASSUME";
 

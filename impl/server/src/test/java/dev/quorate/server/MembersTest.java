@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers are added, removed and moved while the cluster runs. */
 @Timeout(120)
+@Tag("long")
 class MembersTest {
     private static final NodeId ONE = new NodeId("1");
     private static final NodeId FOUR = new NodeId("4");
@@ -114,7 +115,6 @@ class MembersTest {
         }
     }
 
-    @Tag("long")
     @Test
     void aClientOfEtcdAddsALearnerPromotesItAndRemovesIt() throws IOException {
         try (TestCluster cluster = TestCluster.of(3, folder);
@@ -176,7 +176,6 @@ class MembersTest {
     }
 
     /** A new server cannot join while another one is down. Three of five still have a leader, so the change would wait. */
-    @Tag("long")
     @Test
     void aServerThatStopsEndsItsChange() throws IOException {
         try (TestCluster cluster = TestCluster.of(5, folder)) {
@@ -201,7 +200,6 @@ class MembersTest {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void otherProtocolsRefuseToAddAndRemove(String protocol) throws IOException {

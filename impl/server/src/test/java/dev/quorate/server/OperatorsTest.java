@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may change the members and take a backup, on each path, and who may see the status page. */
 @Timeout(120)
+@Tag("long")
 class OperatorsTest {
     private static final NodeId ONE = new NodeId("1");
     private static final NodeId NOBODY = new NodeId("9");
@@ -168,7 +169,6 @@ class OperatorsTest {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRemovedServerIsNotEvenAClient(boolean servesZooKeeper) throws Exception {

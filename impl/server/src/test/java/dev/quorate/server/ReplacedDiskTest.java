@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Disks are emptied, and each server is started again as always. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // These tests mostly wait for timeouts.
+@Tag("long")
 class ReplacedDiskTest {
     private static final NodeId ONE = new NodeId("1");
     private static final NodeId TWO = new NodeId("2");
@@ -51,7 +52,6 @@ class ReplacedDiskTest {
         return new TestCluster(3, folder, Replica.Options.DEFAULT, protocol);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aServerWithAnEmptiedDiskStaysSilentAndSaysWhatToDo(String protocol) throws IOException {
@@ -70,7 +70,6 @@ class ReplacedDiskTest {
     }
 
     /** The second failure in the list of what was found: two disks, one after the other. */
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void theLastServerKeepsItsDataWhenTheDisksOfBothOthersWereEmptied(String protocol) throws IOException {
@@ -125,7 +124,6 @@ class ReplacedDiskTest {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aNewClusterIsFoundedWhenAllItsServersHaveAnswered(String protocol) throws IOException {
@@ -145,7 +143,6 @@ class ReplacedDiskTest {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"raft, 1", "raft, 3", "multi-paxos, 1", "zab, 1"})
     void theSameCommandsFoundNoSecondCluster(String protocol, int size) throws IOException {
@@ -174,7 +171,6 @@ class ReplacedDiskTest {
     }
 
     /** The second failure again, and now somebody does what the servers say. */
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void twoDisksAreReplacedOneAfterTheOtherAndNothingIsLost(String protocol) throws IOException {
@@ -271,7 +267,6 @@ class ReplacedDiskTest {
     }
 
     /** The first configuration makes server 1 a quorum. Under its old name, the empty server would elect itself. */
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theOnlyFounderOfAGrownClusterIsReplacedAndNothingIsLost(boolean withItsFirstCommand) throws IOException {

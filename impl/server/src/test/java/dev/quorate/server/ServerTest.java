@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of one server, and everything that may arrive at its port. */
 @Timeout(60)
+@Tag("long")
 class ServerTest {
     private static final NodeId ONE = new NodeId("1");
 

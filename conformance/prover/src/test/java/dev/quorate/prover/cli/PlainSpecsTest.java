@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A spec that knows nothing of this prover, and uses the names of proof modules for other things. */
 @NeedsSolver
+@Tag("long")
 class PlainSpecsTest {
     private final Path module;
 
@@ -231,7 +232,6 @@ class PlainSpecsTest {
         prove("--invariant", "Inv", "--implies", "OnlyNodes").assertEnds(3, "OnlyNodes");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         IF Count > 5 THEN 0 ELSE 2 | TRUE                    | Ballot <- Few | 3

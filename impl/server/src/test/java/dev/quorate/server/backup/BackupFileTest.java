@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Old and damaged backups, and what the commands do with bad input. */
 @Timeout(600)
+@Tag("long")
 class BackupFileTest {
 
     @TempDir
@@ -232,7 +233,6 @@ class BackupFileTest {
         assertRefused("it is not a file", Site.run(2, "snapshot", "save", "--from", file, link));
     }
 
-    @Tag("long")
     @Test
     void aFileThatAppearsDuringTheSaveIsSpared() throws IOException {
         Path late = folder.resolve("late");
@@ -256,7 +256,6 @@ class BackupFileTest {
         assertTrue(output.contains(expected) && lines == 1, output);
     }
 
-    @Tag("long")
     @Test
     void anInterruptedCommandLeavesNothing() throws IOException, InterruptedException {
         Process save = new ProcessBuilder(

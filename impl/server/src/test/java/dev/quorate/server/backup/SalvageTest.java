@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The last data folder has a damaged log. */
 @Timeout(600)
+@Tag("long")
 class SalvageTest {
     @TempDir
     private Path folder;
@@ -95,7 +96,6 @@ class SalvageTest {
     }
 
     /** The folder has a snapshot and a checkpoint. */
-    @Tag("long")
     @Test
     void damageAnywhereCostsOnlyWhatFollowsAndIsNeverSilent() throws IOException {
         int keys = 150;

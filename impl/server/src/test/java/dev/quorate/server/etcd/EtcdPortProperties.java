@@ -46,9 +46,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 /** Calls every method of etcd's protocol with any value in any field, and follows each request from the wire to apply. */
+@Tag("long")
 class EtcdPortProperties {
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
     private static final RangeRequest RANGE =

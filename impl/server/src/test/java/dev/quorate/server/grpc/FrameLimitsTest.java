@@ -52,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library forgets a call only when its end has left. A client can prevent that, and go on sending. */
 @Timeout(60)
+@Tag("long")
 class FrameLimitsTest {
     private static final BytesValue EMPTY = BytesValue.getDefaultInstance();
     private static final int PIECE = 16 << 10;

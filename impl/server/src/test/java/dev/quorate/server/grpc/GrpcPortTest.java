@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** No client can fill the memory of a server. */
 @Timeout(60)
+@Tag("long")
 class GrpcPortTest {
     private static final BytesValue PART = BytesValue.of(ByteString.copyFrom(new byte[1 << 16]));
     private static final int PARTS = 1_000;

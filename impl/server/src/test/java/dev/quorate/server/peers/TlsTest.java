@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mutual TLS: which certificates are accepted, and what both sides log if one is not. */
+@Tag("long")
 class TlsTest {
     @TempDir
     private static Path ours;

@@ -18,10 +18,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** A replica finds out that its snapshot is damaged, and writes it again, without help from a client or an operator. */
 @PropertyDefaults(tries = 9, shrinking = ShrinkingMode.OFF)
+@Tag("long")
 class DamagedSnapshotProperties {
     private static final Path FOLDER = Path.of("data", "snapshots");
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A large state must not block a replica, nor make its messages long. Without threads, sockets or disks. */
+@Tag("long")
 class LargeStateReplicaTest {
     private static final int PIECE = 4_000;
     private static final int MEMORY = 1_000_000;

@@ -26,11 +26,13 @@ import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * Salvages the folder of a deposed leader, whose log has entries that were never committed. The folder is copied at many
  * moments, and each copy is damaged at many places.
  */
+@Tag("long")
 class SalvageProperties {
     private static final Path DATA = Path.of("data");
     private static final int DAMAGES = 6;

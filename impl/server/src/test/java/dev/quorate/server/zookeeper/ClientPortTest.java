@@ -59,6 +59,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class ClientPortTest {
     private static final List<ACL> OPEN = List.of(new ACL(31, new Id("world", "anyone")));
     private static final int CONNECTIONS = 20;

@@ -44,6 +44,7 @@ import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.SetDataRequest;
 
 /** Any tree comes back from a backup or a data folder, though a client wrote and the quota was nearly full. */
+@Tag("long")
 class TreeRoundTripProperties {
 
     private static final int PERSISTENT = 0;

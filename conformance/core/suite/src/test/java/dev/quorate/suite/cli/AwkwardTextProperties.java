@@ -20,10 +20,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 /** Awkward names and values stay text in each page, report and command, and on the terminal. No page has a local path. */
+@Tag("long")
 class AwkwardTextProperties {
     private static final List<String> PIECES = List.of(
             "\"><img src=y onerror=hit()>",

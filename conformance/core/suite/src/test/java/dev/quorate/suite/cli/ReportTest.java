@@ -19,6 +19,7 @@ import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
 /** Tests the report of {@code quorate verify}, mostly for a run that fails. */
+@Tag("long")
 class ReportTest {
     private static final String SPEC = """
             ---- MODULE Counter ----

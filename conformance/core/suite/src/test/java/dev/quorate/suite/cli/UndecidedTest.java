@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The exit status is 0 only if everything that was asked for has been checked. */
+@Tag("long")
 class UndecidedTest {
     private static final String COUNTER = """
             EXTENDS Naturals  VARIABLE n
@@ -48,7 +49,6 @@ class UndecidedTest {
         assertFalse(run.text().contains("checked by TLC"), run.text());
     }
 
-    @Tag("long")
     @Test
     void tlcLooksForAFairBehaviourToo() {
         box.model(COUNTER, "PROPERTY Never SPECIFICATION Impossible")
@@ -78,7 +78,6 @@ class UndecidedTest {
                 Files.readString(box.folder().resolve("specs/S.cfg")).contains("@expect undecided\n\\* @distinct 4"));
     }
 
-    @Tag("long")
     @Test
     void aSimulationLeavesNothingOutInSilence() {
         box.model(COUNTER, "PROPERTY Never SPECIFICATION Fair");
@@ -195,7 +194,6 @@ class UndecidedTest {
         Run.of("conform", box.folder() + "/traces").assertEnds(0, "2 of 2 traces");
     }
 
-    @Tag("long")
     @Test
     void theUsersFilesComeBeforeOurSpecs() throws IOException {
         box.module("mine/raft", COUNTER);

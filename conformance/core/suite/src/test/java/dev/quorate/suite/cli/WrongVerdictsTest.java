@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tlc2.TLC;
 
 /** Specs for which {@code quorate check} once said ok, or never ended. {@code BundledTlcTest} has those of TLC. */
+@Tag("long")
 class WrongVerdictsTest {
     private static final Path CASES =
             Repository.ROOT.resolve("conformance/core/suite/src/test/resources/wrong-verdicts");
@@ -32,7 +33,6 @@ class WrongVerdictsTest {
     @TempDir
     private Path folder;
 
-    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             FieldChange  | 1 | Frozen, after 2 steps
@@ -112,7 +112,6 @@ class WrongVerdictsTest {
         check(CASES, name).assertEnds(status, message);
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource({
         "FieldChange, both, 1, violates Frozen",
@@ -141,7 +140,6 @@ class WrongVerdictsTest {
         check(CASES, "PowerSet").assertEnds(1, "violates Inv");
     }
 
-    @Tag("long")
     @Test
     void aJavaOverrideMakesACachedResultVoid() throws Exception {
         Path specs = copy("Limit.tla", "Limit.cfg");
@@ -192,13 +190,11 @@ class WrongVerdictsTest {
     }
 
     /** The bundled jar stands for an official one. It does not know ALIAS, so it shows that it got the user's file. */
-    @Tag("long")
     @Test
     void anOfficialJarGetsTheUsersFiles() throws Exception {
         check(CASES, "Keywords", "--tla2tools", bundledJar().toString()).assertEnds(2, "line 4");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             show --json report.json                          | Unknown option
@@ -233,7 +229,6 @@ class WrongVerdictsTest {
     }
 
     /** The code refuses a step of a trace that it used to follow. */
-    @Tag("long")
     @Test
     void aNewRefusalIsNotRecordedAsExpected() throws Exception {
         String name = "traces/dns-cache/forget-time.itf.json";
@@ -259,7 +254,6 @@ class WrongVerdictsTest {
         assertEquals(refused, Files.readString(folder.resolve(name)));
     }
 
-    @Tag("long")
     @Test
     void aModelThatMissesItsViolationGetsNoTrace() {
         SpecSandbox home = new SpecSandbox(folder);
@@ -274,7 +268,6 @@ class WrongVerdictsTest {
         assertFalse(Files.exists(folder.resolve("traces")));
     }
 
-    @Tag("long")
     @Test
     void coverageTracesAreWrittenAndOldOnesDeleted() throws Exception {
         Files.createSymbolicLink(
@@ -286,7 +279,6 @@ class WrongVerdictsTest {
         Run.of("conform", coverage.toString()).assertEnds(0, "traces as expected");
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource({"Unnamed, Fails", "NamedPart, Whole"})
     void bothEnginesNameTheSameProperty(String name, String property) {

@@ -35,10 +35,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests writing and reading logs, and the messages for invalid logs. */
+@Tag("long")
 class LogTest {
     private static final String HEADER =
             "{\"format\":\"quorate-log\",\"version\":1,\"spec\":\"raft\",\"nodes\":[\"n1\",\"n2\"]}\n";

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the pages that {@code quorate show --html} writes, without a browser. */
+@Tag("long")
 class TracePageTest {
     private static final String DATA = "<script type=\"application/json\" id=\"data\">";
 

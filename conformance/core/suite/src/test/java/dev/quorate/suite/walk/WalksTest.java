@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that free walks reach and check all that they should, and that their reports are true. */
+@Tag("long")
 class WalksTest {
     private static Binding<?, ?, ?> binding(String spec) {
         return Binding.of(spec).orElseThrow();
@@ -51,7 +52,6 @@ class WalksTest {
         return Stream.concat(model.configuration().invariants().stream(), model.configuration().properties().stream());
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft-complete", "multi-paxos-complete", "zab-complete"})
     void everyEventAndMessageOccurs(String spec) {
@@ -122,7 +122,6 @@ class WalksTest {
         assertEquals(Set.of("RefinesReplicatedLog"), ofSpec);
     }
 
-    @Tag("long")
     @Tag("sized")
     @ParameterizedTest
     @ValueSource(strings = {"raft-complete", "multi-paxos-complete", "zab-complete"})

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a load does, and what it counts. */
+@Tag("long")
 class LoadTest {
     /** For busy machines. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

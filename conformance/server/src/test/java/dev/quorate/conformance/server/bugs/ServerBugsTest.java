@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Repeats the finds of whole servers, and those of the bugs of this module. */
+@Tag("long")
 class ServerBugsTest extends PlantedBugsTest {
     @Override
     protected BugSource source() {

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which modules the script {@code quorate} loads, and when it archives their classes. Its JVM is only a script, too. */
 @Timeout(120)
+@Tag("long")
 class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
