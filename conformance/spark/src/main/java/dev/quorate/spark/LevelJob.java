@@ -4,7 +4,7 @@ import dev.quorate.checker.engine.BlockEngine;
 import dev.quorate.checker.engine.BlockEngine.Ending;
 import dev.quorate.checker.engine.BlockEngine.Input;
 import dev.quorate.checker.engine.BlockEngine.Source;
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.spark.Level.Piece;
 import dev.quorate.spark.Level.Run;
 import it.unimi.dsi.fastutil.longs.LongArrayList;

@@ -3,7 +3,7 @@ package dev.quorate.spark;
 import dev.quorate.checker.engine.BlockEngine;
 import dev.quorate.checker.engine.BlockEngine.Ending;
 import dev.quorate.checker.engine.BlockEngine.Source;
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.engine.StepEngine.Answer;
 import dev.quorate.checker.engine.StepEngine.Task;
 import dev.quorate.checker.model.BadInputException;

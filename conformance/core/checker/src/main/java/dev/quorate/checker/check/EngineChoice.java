@@ -1,6 +1,6 @@
 package dev.quorate.checker.check;
 
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.engine.StepEngine.Answer;
 import dev.quorate.checker.graph.Search;

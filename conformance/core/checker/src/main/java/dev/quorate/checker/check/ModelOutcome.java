@@ -1,6 +1,6 @@
 package dev.quorate.checker.check;
 
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Expectation.Extent;
 import dev.quorate.checker.model.Mappers;

@@ -1,5 +1,6 @@
 package dev.quorate.checker.engine;
 
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.TextFile;

@@ -1,5 +1,6 @@
 package dev.quorate.checker.engine;
 
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.graph.Paths;
 import dev.quorate.checker.graph.Place;
 import dev.quorate.checker.graph.SpecSteps;

@@ -60,13 +60,11 @@ public final class Specs {
         try {
             Path copies = Files.createTempDirectory("quorate-modules-");
             try {
-                Path model = new ModuleTexts(root, library)
-                        .write(
-                                copies,
-                                Files.writeString(
-                                        copies.resolve(String.valueOf(file.getFileName())
-                                                .replaceFirst("(\\.cfg)?$", ".cfg")),
-                                        text));
+                ModuleTexts modules = new ModuleTexts(root, library);
+                modules.write(copies);
+                Path model = Files.writeString(
+                        copies.resolve(String.valueOf(file.getFileName()).replaceFirst("(\\.cfg)?$", ".cfg")),
+                        modules.completed(text));
                 String configuration = model.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
                 return new FastTool(files.rootName(), configuration, new SpecResolver(copies, files));
             } finally {

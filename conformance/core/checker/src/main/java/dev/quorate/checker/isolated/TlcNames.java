@@ -1,9 +1,12 @@
 package dev.quorate.checker.isolated;
 
 import java.lang.reflect.Field;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import tla2sany.drivers.InitException;
 import tla2sany.drivers.SANY;
 import tla2sany.modanalyzer.SpecObj;
@@ -76,6 +79,19 @@ public final class TlcNames {
     public static int count() {
         try {
             return field("tokenCnt").getInt(UniqueString.internTbl);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** These names and strings, in the order in which TLC has met them. */
+    static List<String> all() {
+        try {
+            return Stream.of((UniqueString[]) field("table").get(UniqueString.internTbl))
+                    .filter(Objects::nonNull)
+                    .sorted(Comparator.comparingInt(UniqueString::getTok))
+                    .map(UniqueString::toString)
+                    .toList();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

@@ -9,6 +9,7 @@ import dev.quorate.checker.graph.SpecSteps.NodeState;
 import dev.quorate.checker.graph.SpecSteps.Outcome;
 import dev.quorate.checker.graph.SpecSteps.SideEffect;
 import dev.quorate.checker.graph.SpecSteps.Step;
+import dev.quorate.checker.graph.StepRecorder;
 import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.isolated.GraphVisitor;
 import dev.quorate.checker.isolated.SpecEvaluator;
@@ -53,21 +54,8 @@ final class StepVisitor implements GraphVisitor<StepVisitor.Report> {
     /** The values by their fingerprints. Most states share most of their values. */
     private final Map<Long, Value> values = new ConcurrentHashMap<>();
 
-    /** The states, arrivals and side effects found so far, with 0 in place of the fingerprint {@code from}. */
-    private final Set<Object> seen = ConcurrentHashMap.newKeySet();
-
-    private final Queue<NodeState> initial = new ConcurrentLinkedQueue<>();
-    private final Queue<NodeState> states = new ConcurrentLinkedQueue<>();
-    private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
-    private final Queue<SideEffect> sideEffects = new ConcurrentLinkedQueue<>();
-    private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
+    private final StepRecorder recorder = new StepRecorder();
     private final Map<Long, MachineStep> machineSteps = Collections.synchronizedMap(new LinkedHashMap<>());
-
-    /** For each step, the messages that were in the network whenever it was taken. */
-    private final Map<Step, Set<Value>> alwaysThere = new ConcurrentHashMap<>();
-
-    /** The pairs of a node's state and an event that have an edge within the bounds. */
-    private final Set<Long> within = ConcurrentHashMap.newKeySet();
 
     private final LongAdder edges = new LongAdder();
     private final LongAdder environmentEdges = new LongAdder();
@@ -100,12 +88,7 @@ final class StepVisitor implements GraphVisitor<StepVisitor.Report> {
         if (kind == SpecSteps.Kind.MACHINE) {
             addMachineStep(state, 0, at);
         } else {
-            nodes(state).forEach((node, start) -> {
-                NodeState first = new NodeState(node, start, 0);
-                if (!initial.contains(first)) {
-                    initial.add(first);
-                }
-            });
+            recorder.addInitial(nodes(state));
         }
         expand(state, at);
     }
@@ -119,7 +102,7 @@ final class StepVisitor implements GraphVisitor<StepVisitor.Report> {
             if (node == null) {
                 environmentEdges.increment();
             } else {
-                within.add(Events.key(stateOf(node, nodes(from)), event));
+                recorder.addWithin(StepRecorder.stateOf(node, nodes(from)), event);
             }
         }
         if (isNew) {
@@ -156,100 +139,13 @@ final class StepVisitor implements GraphVisitor<StepVisitor.Report> {
     private void addSteps(GraphState state, List<GraphState> successors, long at) {
         Map<Value, Value> nodes = nodes(state);
         Value network = network(state);
-        addStates(nodes, network, at);
-        Map<Value, List<Outcome>> byEvent = new LinkedHashMap<>();
+        recorder.addStates(nodes, network, at);
+        Map<Value, List<StepRecorder.After>> byEvent = new LinkedHashMap<>();
         for (GraphState to : successors) {
-            Value event = value(EVENT.of(to));
-            Value acting = Words.fields(event).get("node");
-            nodes(to).forEach((node, after) -> {
-                Value before = stateOf(node, nodes);
-                if (node.equals(acting)) {
-                    byEvent.computeIfAbsent(event, first -> new ArrayList<>())
-                            .add(new Outcome(after, change(network, network(to))));
-                } else if (!before.equals(after) && seen.add(new SideEffect(node, before, event, after, 0))) {
-                    sideEffects.add(new SideEffect(node, before, event, after, at));
-                }
-            });
+            byEvent.computeIfAbsent(value(EVENT.of(to)), first -> new ArrayList<>())
+                    .add(new StepRecorder.After(nodes(to), network(to)));
         }
-        Set<Value> there = network instanceof Value.SetValue set ? set.elements() : Set.of();
-        byEvent.forEach((event, outcomes) -> {
-            Value before = nodes.get(Words.fields(event).get("node"));
-            addStep(new Step(before, event, outcomes, false, 0), there, at);
-        });
-    }
-
-    /** All messages of a set, or the first one of each channel. */
-    private static List<Value> arriving(Value network) {
-        if (network instanceof Value.SetValue set) {
-            return List.copyOf(set.elements());
-        }
-        Map<Value, Value> channels = network.asMappings();
-        if (!network.isFunction() || !channels.entrySet().stream().allMatch(StepVisitor::isChannel)) {
-            throw new BadInputException("network is neither a set nor channels: " + network);
-        }
-        return channels.values().stream()
-                .flatMap(channel -> ((Value.Seq) channel).elements().stream().limit(1))
-                .toList();
-    }
-
-    private static boolean isChannel(Map.Entry<Value, Value> mapping) {
-        return mapping.getKey() instanceof Value.Seq pair
-                && pair.elements().size() == 2
-                && mapping.getValue() instanceof Value.Seq;
-    }
-
-    private void addStates(Map<Value, Value> nodes, Value network, long at) {
-        List<Value> arriving = arriving(network);
-        nodes.forEach((node, state) -> {
-            if (seen.add(new NodeState(node, state, 0))) {
-                states.add(new NodeState(node, state, at));
-            }
-            for (Value message : arriving) {
-                Value to = Words.fields(message).getOrDefault("to", node);
-                if ((to.equals(node) || to instanceof Value.SetValue)
-                        && seen.add(new Arrival(node, state, message, 0))) {
-                    arrivals.add(new Arrival(node, state, message, at));
-                }
-            }
-        });
-    }
-
-    /**
-     * An edge does not show whether a step sends a message that is in the network already. So the step is added again
-     * whenever it is taken without one of the messages that had always been there.
-     */
-    private void addStep(Step step, Set<Value> there, long at) {
-        alwaysThere.compute(step, (same, known) -> {
-            if (known != null && there.containsAll(known)) {
-                return known;
-            }
-            Set<Value> always = new HashSet<>(known == null ? there : known);
-            always.retainAll(there);
-            List<Outcome> outcomes = step.outcomes().stream()
-                    .map(outcome -> keeping(always, outcome))
-                    .toList();
-            steps.add(new Step(step.before(), step.event(), outcomes, false, at));
-            return always;
-        });
-    }
-
-    private static Outcome keeping(Set<Value> there, Outcome outcome) {
-        return outcome.network() instanceof NetworkChange.Difference change
-                ? new Outcome(
-                        outcome.after(),
-                        new NetworkChange.Difference(change.added(), change.removed(), minus(there, change.removed())))
-                : outcome;
-    }
-
-    private static NetworkChange change(Value before, Value after) {
-        return before instanceof Value.SetValue old && after instanceof Value.SetValue now
-                ? new NetworkChange.Difference(
-                        minus(now.elements(), old.elements()), minus(old.elements(), now.elements()), Set.of())
-                : new NetworkChange.Whole(before, after);
-    }
-
-    private static Set<Value> minus(Set<Value> all, Set<Value> some) {
-        return all.stream().filter(each -> !some.contains(each)).collect(Collectors.toSet());
+        byEvent.forEach((event, outcomes) -> recorder.addSteps(nodes, network, event, outcomes, at));
     }
 
     private Map<Value, Value> nodes(GraphState state) {
@@ -260,11 +156,6 @@ final class StepVisitor implements GraphVisitor<StepVisitor.Report> {
             nodes.put(value(names[i]), value(results[i]));
         }
         return nodes;
-    }
-
-    private static Value stateOf(Value node, Map<Value, Value> nodes) {
-        return Optional.ofNullable(nodes.get(node))
-                .orElseThrow(() -> new BadInputException(node + " is not in the domain of nodes"));
     }
 
     /** A set of messages is not remembered, because there are about as many such sets as states. */
@@ -286,27 +177,16 @@ final class StepVisitor implements GraphVisitor<StepVisitor.Report> {
         if (failure != null) {
             throw new IllegalStateException("TLC cannot evaluate the steps from a state again", failure);
         }
-        SpecSteps all = new SpecSteps(
-                List.copyOf(initial),
-                steps.stream().map(this::withBounds).toList(),
-                List.copyOf(states),
-                List.copyOf(arrivals),
-                List.copyOf(sideEffects),
-                List.copyOf(machineSteps.values()),
-                edges.sum(),
-                environmentEdges.sum());
+        SpecSteps all = kind == SpecSteps.Kind.MACHINE
+                ? SpecSteps.ofMachine(List.copyOf(machineSteps.values()), edges.sum())
+                : recorder.steps(edges.sum(), environmentEdges.sum());
         Map<Long, Long> needed = new HashMap<>();
-        steps.forEach(step -> addPath(step.from(), needed));
-        states.forEach(state -> addPath(state.from(), needed));
-        arrivals.forEach(arrival -> addPath(arrival.from(), needed));
-        sideEffects.forEach(effect -> addPath(effect.from(), needed));
+        all.steps().forEach(step -> addPath(step.from(), needed));
+        all.states().forEach(state -> addPath(state.from(), needed));
+        all.arrivals().forEach(arrival -> addPath(arrival.from(), needed));
+        all.sideEffects().forEach(effect -> addPath(effect.from(), needed));
         all.machineSteps().forEach(step -> addPath(step.from(), needed));
         return new Report(all, needed);
-    }
-
-    private Step withBounds(Step step) {
-        boolean isWithin = within.contains(Events.key(step.before(), step.event()));
-        return new Step(step.before(), step.event(), step.outcomes(), isWithin, step.from());
     }
 
     private void addPath(long state, Map<Long, Long> needed) {

@@ -281,15 +281,15 @@ public final class TlcRun {
         String text = seeksFairBehaviour
                 ? ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "ALIAS", "", "PROPERTY", NEVER))
                 : model.text();
-        Path configuration = Files.writeString(folder.resolve(model.name() + ".cfg"), text);
+        Path configuration = Files.writeString(folder.resolve(model.name() + ".cfg"), modules.completed(text));
         Path copies = Files.createDirectory(folder.resolve(TlcProcess.COPIES));
         if (seeksFairBehaviour) {
             Files.writeString(
                     copies.resolve(NEVER + ".tla"),
                     "---- MODULE %1$s ----\nEXTENDS %2$s\n%1$s == []<>FALSE\n====\n".formatted(NEVER, root));
         }
-        Path completed = modules.write(copies, configuration);
-        command.addAll(List.of("-config", completed.toAbsolutePath().toString()));
+        modules.write(copies);
+        command.addAll(List.of("-config", configuration.toAbsolutePath().toString()));
         // Without these, TLC chooses a random polynomial and random states, and the counterexample to a liveness
         // property varies.
         command.addAll(List.of("-fp", "0"));

@@ -3,7 +3,6 @@ package dev.quorate.checker.source;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
-import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.verdict.Escaped;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -239,34 +238,39 @@ public final class ModuleTexts {
     }
 
     /**
-     * Writes the modules that TLC cannot read from the author's files.
+     * The text of each module that is not bundled, by name.
      *
-     * @return the configuration file that goes with them
      * @throws BadInputException if a translation is stale
      */
-    public Path write(Path folder, Path configuration) throws IOException {
+    public Map<String, String> all() {
         if (!stale.isEmpty()) {
             throw new BadInputException(stale.get(0));
         }
         Map<String, String> texts = new HashMap<>(empty);
-        modules.forEach((name, module) -> {
-            if (module.isChanged() || module.equals(following.get(name))) {
-                texts.put(name, module.text());
+        modules.forEach((name, module) -> texts.put(name, module.text()));
+        return texts;
+    }
+
+    /**
+     * Writes the modules that TLC cannot read from the author's files.
+     *
+     * @throws BadInputException if a translation is stale
+     */
+    public void write(Path folder) throws IOException {
+        for (Map.Entry<String, String> text : all().entrySet()) {
+            ModuleText module = modules.get(text.getKey());
+            if (module == null || module.isChanged() || module.equals(following.get(text.getKey()))) {
+                Files.writeString(folder.resolve(text.getKey() + ".tla"), text.getValue());
             }
-        });
-        for (Map.Entry<String, String> text : texts.entrySet()) {
-            Files.writeString(folder.resolve(text.getKey() + ".tla"), text.getValue());
         }
-        if (modules.values().stream().noneMatch(module -> module.gained(UNDEFINED))) {
-            return configuration;
-        }
-        // The translator would have added this line.
-        String model = TextFile.read(configuration);
-        return ModelFile.code(model).contains(UNDEFINED)
+    }
+
+    /** The text of a configuration, with the line that the PlusCal translator would have added. */
+    public String completed(String configuration) {
+        return modules.values().stream().noneMatch(module -> module.gained(UNDEFINED))
+                        || ModelFile.code(configuration).contains(UNDEFINED)
                 ? configuration
-                : Files.writeString(
-                        folder.resolve(configuration.getFileName()),
-                        "%s\nCONSTANT %s = %s\n".formatted(model, UNDEFINED, UNDEFINED));
+                : "%s\nCONSTANT %s = %s\n".formatted(configuration, UNDEFINED, UNDEFINED);
     }
 
     /** Whether a module seems to call {@code TLCCache}. */

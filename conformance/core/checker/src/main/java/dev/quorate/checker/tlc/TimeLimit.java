@@ -47,15 +47,17 @@ public final class TimeLimit {
      * @param otherwise the result if the work has none in time
      */
     public static <T> T within(Optional<Duration> limit, Supplier<T> work, Supplier<T> otherwise) {
-        if (limit.isEmpty()) {
-            return work.get();
-        }
+        return limit.isEmpty() ? work.get() : within(limit, 0, work, otherwise);
+    }
+
+    /** The same on a thread with a stack of this size, also if there is no limit. */
+    public static <T> T within(Optional<Duration> limit, long stackBytes, Supplier<T> work, Supplier<T> otherwise) {
         FutureTask<T> task = new FutureTask<>(work::get);
-        Thread thread = new Thread(task, "work with a time limit");
+        Thread thread = new Thread(null, task, "work with a time limit", stackBytes);
         thread.setDaemon(true);
         thread.start();
         try {
-            return task.get(limit.get().toMillis(), TimeUnit.MILLISECONDS);
+            return task.get(limit.map(Duration::toMillis).orElse(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return interrupt(thread, task).orElseGet(otherwise);
         } catch (InterruptedException e) {

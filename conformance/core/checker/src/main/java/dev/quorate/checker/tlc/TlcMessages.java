@@ -76,7 +76,7 @@ public final class TlcMessages {
     }
 
     /** If a variable is missing from {@code IOEnv}, TLC prints all others. The secrets of a CI job would end up in its report. */
-    private static String withoutEnvironment(String message) {
+    public static String withoutEnvironment(String message) {
         return FIELD.matcher(message).replaceAll("$1$2 ...");
     }
 

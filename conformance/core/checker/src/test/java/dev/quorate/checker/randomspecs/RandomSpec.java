@@ -1,6 +1,6 @@
 package dev.quorate.checker.randomspecs;
 
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.isolated.engine.PlainTlc;
 import dev.quorate.checker.model.Expectation;

@@ -1,7 +1,7 @@
 package dev.quorate.checker.isolated.engine;
 
 import dev.quorate.checker.engine.BlockEngine;
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.isolated.Specs;
 import dev.quorate.checker.isolated.TlcNames;
 import dev.quorate.checker.isolated.engine.Relayout.Fact;

@@ -4,7 +4,7 @@ import dev.quorate.checker.engine.BlockEngine;
 import dev.quorate.checker.engine.BlockEngine.Chunk;
 import dev.quorate.checker.engine.BlockEngine.Ending;
 import dev.quorate.checker.engine.BlockEngine.Input;
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.engine.FingerprintTable;
 import dev.quorate.checker.isolated.engine.Expander.Finding;
 import dev.quorate.checker.tlc.TimeLimit;

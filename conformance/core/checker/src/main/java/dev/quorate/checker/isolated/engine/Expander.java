@@ -1,6 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
-import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.tlc.TimeLimit;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package dev.quorate.checker.engine;
+package dev.quorate.checker.compiler.search;
 
 /** The engine has found something else than TLC. This is a bug in Quorate, and says nothing about the spec. */
 public final class EngineError extends RuntimeException {

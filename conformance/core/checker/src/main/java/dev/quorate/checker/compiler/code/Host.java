@@ -1,0 +1,8 @@
+package dev.quorate.checker.compiler.code;
+
+import dev.quorate.checker.compiler.values.Values;
+
+/** An operator in Java that is not needed often enough to be a {@link Primitive}. */
+public interface Host {
+    int call(Values values, int[] arguments);
+}

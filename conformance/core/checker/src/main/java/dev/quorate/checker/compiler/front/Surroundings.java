@@ -1,0 +1,138 @@
+package dev.quorate.checker.compiler.front;
+
+import dev.quorate.checker.compiler.values.Values;
+import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+
+/** What a spec can reach besides its states: the output, registers, random numbers, files, and the search's figures. */
+public final class Surroundings {
+    private final Consumer<String> printer;
+    private final Map<String, String> properties;
+    private final Logs logs;
+    private final Long2IntOpenHashMap registers = new Long2IntOpenHashMap();
+    private final long start = System.nanoTime();
+    private SplittableRandom random;
+    private Supplier<Figures> figures = () -> new Figures(0, 0, 0, 0);
+    private Supplier<int[]> trace = () -> new int[0];
+    private boolean isSimulation;
+    private boolean checksDeadlock = true;
+    private boolean isMuted;
+    private boolean wasRandom;
+    private boolean isExiting;
+
+    /** How far a search has come. */
+    public record Figures(long generated, long distinct, long queue, int diameter) {}
+
+    /**
+     * The surroundings before a search.
+     *
+     * @param home the folder of the spec
+     * @param properties what {@code TLCGet("-Dname")} finds, besides those of the JVM
+     */
+    public Surroundings(Path home, Map<String, String> properties, long seed, Consumer<String> printer) {
+        this.printer = printer;
+        this.properties = properties;
+        logs = new Logs(home, this);
+        random = new SplittableRandom(seed);
+    }
+
+    public void setSimulation() {
+        isSimulation = true;
+    }
+
+    /** @param path gives the states before the one that is being checked or expanded, and that one, in one array */
+    public void watch(Supplier<Figures> counts, Supplier<int[]> path) {
+        figures = counts;
+        trace = path;
+    }
+
+    /** While a step is repeated to explain or check it, nothing is printed or written. */
+    public void setMuted(boolean value) {
+        isMuted = value;
+    }
+
+    /** The same seed gives the same random values. */
+    public void setSeed(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    public boolean wasRandom() {
+        return wasRandom;
+    }
+
+    /** Whether the spec has asked to end the search. */
+    public boolean isExiting() {
+        return isExiting;
+    }
+
+    /** Replaces the values that it keeps, for a collection of the heap. */
+    public void moveValues(IntUnaryOperator move) {
+        registers.long2IntEntrySet().forEach(register -> register.setValue(move.applyAsInt(register.getIntValue())));
+        logs.forgetValues();
+    }
+
+    public Logs logs() {
+        return logs;
+    }
+
+    public void print(String line) {
+        if (!isMuted) {
+            printer.accept(line);
+        }
+    }
+
+    boolean isMuted() {
+        return isMuted;
+    }
+
+    boolean isSimulation() {
+        return isSimulation;
+    }
+
+    boolean checksDeadlock() {
+        return checksDeadlock;
+    }
+
+    void setChecksDeadlock(boolean value) {
+        checksDeadlock = value;
+    }
+
+    SplittableRandom random() {
+        wasRandom = true;
+        return random;
+    }
+
+    Figures figures() {
+        return figures.get();
+    }
+
+    int[] trace() {
+        return trace.get();
+    }
+
+    long seconds() {
+        return (System.nanoTime() - start) / 1_000_000_000;
+    }
+
+    String property(String name, String otherwise) {
+        return properties.getOrDefault(name, System.getProperty(name, otherwise));
+    }
+
+    void exit() {
+        isExiting = true;
+    }
+
+    /** The value of a register; 0 if it was never set. */
+    int register(Values values, int key) {
+        return registers.get(values.hash(key));
+    }
+
+    void setRegister(Values values, int key, int value) {
+        registers.put(values.hash(key), value);
+    }
+}

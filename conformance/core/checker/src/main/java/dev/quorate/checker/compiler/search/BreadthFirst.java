@@ -1,0 +1,217 @@
+package dev.quorate.checker.compiler.search;
+
+import dev.quorate.checker.compiler.code.Program;
+import dev.quorate.checker.compiler.front.Surroundings;
+import dev.quorate.checker.compiler.front.Translation;
+import dev.quorate.checker.compiler.search.Block.Ending;
+import dev.quorate.checker.compiler.search.Problem.Found;
+import dev.quorate.checker.compiler.values.Group;
+import dev.quorate.checker.compiler.values.Heap;
+import dev.quorate.checker.model.Progress;
+import dev.quorate.checker.tlc.LivenessSchedule;
+import dev.quorate.checker.tlc.TimeLimit;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches all states, level by level, in the order of TLC with one worker. So it finds the same states and a shortest
+ * counterexample, however many workers it has itself.
+ */
+final class BreadthFirst {
+    final Graph graph;
+    final Program program;
+
+    private final Translation model;
+    private final Options options;
+    private final Memory memory;
+    private final Heap heap;
+    private final Surroundings surroundings;
+    private final @Nullable Group group;
+    private final @Nullable Observer observer;
+    private final List<Worker> workers = new ArrayList<>();
+    private final Deque<Block> spare = new ArrayDeque<>();
+    private final SelfCheck selfCheck;
+    private final Cycles cycles;
+    private final Progress progress;
+    private final boolean isSequential;
+
+    /** The first state that is not expanded. */
+    private long next = -1;
+
+    /** Whether one worker must do the next round alone. */
+    private boolean mustBeAlone;
+
+    BreadthFirst(Translation model, @Nullable Group group, Options options, Memory memory, @Nullable Observer observer) {
+        this.model = model;
+        this.group = group;
+        this.options = options;
+        this.memory = memory;
+        this.observer = observer;
+        heap = model.spec().values().heap();
+        surroundings = model.spec().surroundings();
+        isSequential = model.isSequential();
+        program = model.program(options.checksAll() ? Program.Mode.COMPILED : Program.Mode.TIERED);
+        graph = new Graph(model, group != null, memory.disk, memory.bytes());
+        selfCheck = new SelfCheck(model, program);
+        cycles = new Cycles(model, graph, options);
+        progress = new Progress(options.progress());
+        workers.add(new Worker(model, program, group, model.spec().values(), graph.seen, observer));
+        surroundings.watch(this::figures, this::path);
+    }
+
+    private Surroundings.Figures figures() {
+        long distinct = graph.states.size();
+        return new Surroundings.Figures(graph.generated(), distinct, Math.max(0, distinct - next - 1), graph.depth());
+    }
+
+    private int[] path() {
+        IntArrayList all = new IntArrayList();
+        pathTo(Math.min(next, graph.states.size() - 1)).forEach(state -> all.addElements(all.size(), state));
+        return all.toIntArray();
+    }
+
+    List<int[]> pathTo(long state) {
+        return graph.pathTo(state, steps());
+    }
+
+    Steps steps() {
+        return new Steps(model, program, model.spec().values());
+    }
+
+    /** Whether some states were left out. */
+    boolean isCutShort() {
+        return next < graph.states.size();
+    }
+
+    boolean hasFairBehaviour() {
+        return cycles.hasFairBehaviour();
+    }
+
+    /** Searches up to the first problem. */
+    Optional<Found> run() {
+        expandAlone(new int[graph.states.width()], 0, 0);
+        next = 0;
+        LivenessSchedule schedule = new LivenessSchedule(options.livenessAfter());
+        try (Crew crew = new Crew()) {
+            for (int level = 1; goesOn() && next < graph.states.size(); level++) {
+                long end = graph.states.size();
+                graph.beginLevel();
+                for (boolean isDue = schedule.isDue(end, level); goesOn() && next < end; ) {
+                    // The graph may be infinite. A fair cycle in a part of it is one in the whole.
+                    Optional<Found> cycle = isDue ? cycles.find() : Optional.empty();
+                    if (cycle.isPresent()) {
+                        return cycle;
+                    }
+                    expand(crew, level, end);
+                    isDue = next < end && schedule.isOverdue(graph.states.size(), level);
+                }
+            }
+        }
+        if (graph.ending() instanceof Ending ending) {
+            return Optional.of(selfCheck.confirmed(found(ending)));
+        }
+        return isCutShort() && !surroundings.isExiting() ? Optional.empty() : cycles.findInAll();
+    }
+
+    private boolean goesOn() {
+        return graph.ending() == null && !surroundings.isExiting() && graph.states.size() <= options.mostStates();
+    }
+
+    private Found found(Ending ending) {
+        surroundings.setMuted(true);
+        model.spec().values().popTo(0);
+        List<int[]> trace = pathTo(ending.state());
+        surroundings.setMuted(false);
+        if (ending.last() != null) {
+            trace.add(ending.last());
+        }
+        return new Found(ending.problem(), trace, ending.last() != null);
+    }
+
+    /** Expands some of the next states. */
+    private void expand(Crew crew, int level, long endOfLevel) {
+        TimeLimit.check();
+        progress.report(() -> String.format("%,d states generated, %,d distinct", graph.generated(), graph.states.size()));
+        makeRoom();
+        if (!graph.keepsStates) {
+            graph.states.advanceTo(next, model.spec().values());
+        }
+        int count = (int) Math.min(endOfLevel - next, States.PAGE - next % States.PAGE);
+        for (int i = 0; i < count && (options.checksAll() || (i == 0 && selfCheck.isDue())); i++) {
+            selfCheck.compare(graph.states.get(next + i), level);
+        }
+        if (isSequential) {
+            expandAlone(graph.states.page(next), graph.states.offset(next), level);
+            next++;
+            return;
+        }
+        Round round = new Round(graph.states, next, count, level, graph::enter, spare);
+        int size = Math.min(threads(), (round.blocks() + 1) / 2);
+        while (workers.size() < size) {
+            workers.add(new Worker(model, program, group, heap.newValues(), graph.seen, null));
+        }
+        heap.setShared(size > 1);
+        crew.run(size, number -> round.work(workers.get(number)));
+        heap.setShared(false);
+        boolean isCutShort = round.isCutShort();
+        next = round.end();
+        if (isCutShort && graph.ending() == null) {
+            // Unless the heap is nearly full, the block has needed much of it, or has printed something.
+            mustBeAlone = !memory.isNearlyFull();
+            workers.forEach(Worker::reset);
+            makeRoom();
+        }
+    }
+
+    private int threads() {
+        if (observer != null || mustBeAlone) {
+            mustBeAlone = false;
+            return 1;
+        }
+        return options.workers().orElse(Memory.freeCores());
+    }
+
+    /** Expands one state, and enters its successors as they come. */
+    private void expandAlone(int[] page, int offset, int level) {
+        Block block = spare.isEmpty() ? new Block(graph.states.width()) : spare.pop();
+        block.clear(next);
+        workers.getFirst().expand(block, page, offset, 1, level, graph::enter);
+        graph.enter(block);
+        spare.push(block);
+    }
+
+    /** Frees values, or puts the queue on disk, or else takes more memory. */
+    private void makeRoom() {
+        boolean isQueueTooLong = !graph.keepsStates && graph.states.bytesInMemory() > memory.bytes() / 8;
+        if (isQueueTooLong) {
+            graph.states.spill(model.spec().values());
+        }
+        if (!memory.isNearlyFull()) {
+            return;
+        }
+        if (!graph.keepsStates && memory.isWorthCollecting()) {
+            collect();
+            if (!memory.isRoomy() && memory.isShort(graph.states.bytesInMemory())) {
+                graph.states.spill(model.spec().values());
+                collect();
+            }
+        }
+        memory.grow();
+    }
+
+    private void collect() {
+        workers.forEach(Worker::reset);
+        memory.collect(move -> {
+            graph.states.moveValues(move);
+            surroundings.moveValues(move);
+            if (observer != null) {
+                observer.moveValues(move);
+            }
+        });
+    }
+}

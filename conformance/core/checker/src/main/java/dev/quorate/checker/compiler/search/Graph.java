@@ -1,0 +1,204 @@
+package dev.quorate.checker.compiler.search;
+
+import dev.quorate.checker.compiler.code.Machine;
+import dev.quorate.checker.compiler.code.Variables;
+import dev.quorate.checker.compiler.front.Translation;
+import dev.quorate.checker.compiler.liveness.StateGraph;
+import dev.quorate.checker.compiler.search.Block.Ending;
+import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongArrays;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a search has found. Of most states it keeps only the fingerprint and how they were reached, from which a path is
+ * computed again. For liveness it keeps all states and steps.
+ */
+final class Graph implements StateGraph {
+    final States states;
+    final Fingerprints seen;
+
+    /** Whether no state is dropped. */
+    final boolean keepsStates;
+
+    private final boolean keepsEdges;
+    private final int width;
+
+    /** For each state, how many states ago its parent was found, and which of its successors it is. */
+    private final Ints trail;
+
+    private final Ints firstSteps;
+    private final Ints targets;
+
+    /** The first state of each level, from level 1 on. */
+    private final LongArrayList levels = LongArrayList.of(0);
+
+    /** Under a VIEW or a SYMMETRY: the successors that differ from the states that stand for them, and their steps. */
+    private final States actual;
+
+    private final Int2IntOpenHashMap actualByStep = new Int2IntOpenHashMap();
+    private final boolean mayMerge;
+    private boolean hasMerged;
+    private long generated;
+    private long initialGenerated;
+    private @Nullable Ending ending;
+
+    /** @param bytes the memory of the whole search */
+    Graph(Translation model, boolean hasSymmetry, Disk disk, long bytes) {
+        width = model.spec().variables().size();
+        keepsEdges = !model.liveness().isEmpty();
+        keepsStates = keepsEdges || model.isSequential();
+        mayMerge = hasSymmetry || model.shown().length < width;
+        states = new States(width, disk);
+        actual = new States(width, disk);
+        seen = new Fingerprints(disk, bytes / 3, keepsEdges);
+        trail = new Ints(disk, bytes / 16);
+        firstSteps = new Ints(disk, bytes / 16);
+        targets = new Ints(disk, bytes / 4);
+    }
+
+    long generated() {
+        return generated;
+    }
+
+    /** Whether any state has a successor. */
+    boolean hasSteps() {
+        return levels.size() > 1 && generated > initialGenerated;
+    }
+
+    @Nullable
+    Ending ending() {
+        return ending;
+    }
+
+    /** Whether one state stands for another. A cycle among such states need not be a behaviour, nor the other way round. */
+    boolean hasMerged() {
+        return hasMerged;
+    }
+
+    /** Says that all further states belong to the next level. */
+    void beginLevel() {
+        initialGenerated = levels.size() == 1 ? generated : initialGenerated;
+        levels.add(states.size());
+    }
+
+    /** The number of levels that have a state. */
+    int depth() {
+        return levels.size() - (levels.getLong(levels.size() - 1) == states.size() ? 1 : 0);
+    }
+
+    /** Enters the candidates of a block, and takes them out of it. Returns whether the search goes on. */
+    boolean enter(Block block) {
+        int[] candidates = block.candidates;
+        for (int i = 0; i < block.size && ending == null; i++) {
+            int at = i * block.stride;
+            long parent = block.first + candidates[at + Block.PARENT];
+            int note = candidates[at + Block.NOTE];
+            int known = note >= 0 ? note : seen.add(block.prints[i], (int) states.size());
+            Problem problem = note == Block.SUSPECT ? block.suspicions.remove() : null;
+            if (keepsEdges) {
+                addStep(parent, known, candidates, at + Block.STATE);
+            }
+            if (known == Fingerprints.ABSENT) {
+                trail.add(parent < 0 ? 0 : Math.toIntExact(states.size() - parent));
+                trail.add(candidates[at + Block.ORDINAL]);
+                states.add(candidates, at + Block.STATE);
+                if (problem != null) {
+                    ending = new Ending(problem, parent, states.get(states.size() - 1));
+                    block.generated = candidates[at + Block.GENERATED];
+                }
+            }
+        }
+        generated += block.generated;
+        ending = ending != null ? ending : block.ending;
+        block.size = 0;
+        block.generated = 0;
+        return ending == null;
+    }
+
+    private void addStep(long parent, int known, int[] candidates, int start) {
+        boolean differs = mayMerge
+                && known != Fingerprints.ABSENT
+                && !Arrays.equals(candidates, start, start + width, states.page(known), states.offset(known), states.offset(known) + width);
+        hasMerged |= differs;
+        if (parent < 0 || (known == parent && !differs)) {
+            return;
+        }
+        while (firstSteps.size() <= parent) {
+            firstSteps.add(Math.toIntExact(targets.size()));
+        }
+        if (differs) {
+            actualByStep.put((int) targets.size(), (int) actual.size());
+            actual.add(candidates, start);
+        }
+        targets.add(known == Fingerprints.ABSENT ? (int) states.size() : known);
+    }
+
+    /** The states from an initial one to this one; none for a negative number. */
+    List<int[]> pathTo(long state, Steps steps) {
+        if (keepsStates) {
+            return keptPathTo(state);
+        }
+        List<int[]> path = new ArrayList<>();
+        for (long at : numbersTo(state)) {
+            int[] before = path.isEmpty() ? new int[width] : path.getLast();
+            path.add(steps.successor(before, path.size(), trail.get(2 * at + 1)));
+        }
+        return path;
+    }
+
+    /** The same if no state is dropped. */
+    List<int[]> keptPathTo(long state) {
+        return Arrays.stream(numbersTo(state)).mapToObj(states::get).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private long[] numbersTo(long state) {
+        LongArrayList numbers = new LongArrayList();
+        for (long at = state; at >= 0; at = trail.get(2 * at) == 0 ? -1 : at - trail.get(2 * at)) {
+            numbers.add(at);
+        }
+        return LongArrays.reverse(numbers.toLongArray());
+    }
+
+    @Override
+    public int size() {
+        return (int) states.size();
+    }
+
+    @Override
+    public int initialStates() {
+        return (int) levels.getLong(1);
+    }
+
+    @Override
+    public int firstStep(int state) {
+        return state < firstSteps.size() ? firstSteps.get(state) : (int) targets.size();
+    }
+
+    @Override
+    public int target(int step) {
+        return targets.get(step);
+    }
+
+    @Override
+    public void loadState(Machine machine, int state) {
+        machine.setState(states.page(state), states.offset(state), levelOf(state));
+    }
+
+    int levelOf(long state) {
+        int found = Arrays.binarySearch(levels.elements(), 0, depth(), state);
+        return found >= 0 ? found + 1 : ~found;
+    }
+
+    @Override
+    public void loadStep(Machine machine, int state, int step) {
+        boolean differs = hasMerged && actualByStep.containsKey(step);
+        States among = differs ? actual : states;
+        int number = differs ? actualByStep.get(step) : step == STUTTER ? state : target(step);
+        machine.setNext(among.page(number), among.offset(number), Variables.ALL);
+    }
+}

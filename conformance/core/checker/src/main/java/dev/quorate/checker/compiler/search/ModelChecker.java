@@ -1,0 +1,78 @@
+package dev.quorate.checker.compiler.search;
+
+import dev.quorate.checker.compiler.code.Host;
+import dev.quorate.checker.compiler.code.Program;
+import dev.quorate.checker.compiler.code.Term;
+import dev.quorate.checker.compiler.front.Source;
+import dev.quorate.checker.compiler.front.Spec;
+import dev.quorate.checker.compiler.front.Surroundings;
+import dev.quorate.checker.compiler.front.Translation;
+import dev.quorate.checker.compiler.search.Problem.Found;
+import dev.quorate.checker.compiler.syntax.Modules.Assumption;
+import dev.quorate.checker.compiler.values.Failure;
+import dev.quorate.checker.compiler.values.Group;
+import dev.quorate.checker.compiler.values.Trees;
+import dev.quorate.checker.graph.Place;
+import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.TimeLimit;
+import dev.quorate.checker.tlc.TlcMessages;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.value.Fingerprint;
+import dev.quorate.checker.value.Value;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a model: its assumptions, its states or some random behaviours, its liveness, and its postconditions.
+ *
+ * @param library the folders and jars in which modules are looked up
+ * @param tlc says what to check. Its jars, workers and memory are for TLC, and do not count
+ * @param printer receives the lines that the spec prints, and warnings
+ */
+public record ModelChecker(Model model, List<Path> library, TlcOptions tlc, Options options, Consumer<String> printer) {
+    /** All states of a model, silently. */
+    public ModelChecker(Model model, List<Path> library) {
+        this(model, library, TlcOptions.DEFAULT, Options.DEFAULT, _ -> {});
+    }
+
+    public ModelChecker with(Options others) {
+        return new ModelChecker(model, library, tlc, others, printer);
+    }
+
+    /** @throws EngineError if the two back ends disagree */
+    public TlcResult check() {
+        return search(Optional.empty()).result();
+    }
+
+    /** The same, with the local steps of this kind if the model is verified. */
+    public Search search(Optional<SpecSteps.Kind> kind) {
+        Run run = new Run(this, kind);
+        TlcResult result = TimeLimit.within(
+                tlc.timeout(),
+                Crew.STACK_BYTES,
+                run::result,
+                () -> TlcResult.undecided(TimeLimit.message(tlc.timeout()), 0, tlc.timeout().orElse(Duration.ZERO)));
+        return new Search(result, run.steps(), this::pathsTo);
+    }
+
+    /** Searches again, until it has reached the places. */
+    private List<List<Map<String, Value>>> pathsTo(List<Place> places) {
+        long last = places.stream().mapToLong(Place::state).max().orElse(0);
+        Run run = new Run(new ModelChecker(model, library, tlc, options.withMostStates(last), _ -> {}), Optional.empty());
+        return TimeLimit.within(Optional.empty(), Crew.STACK_BYTES, () -> run.pathsTo(places), List::of);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.checker.compiler.search;
+
+import dev.quorate.checker.compiler.values.Heap;
+import java.util.Deque;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The expansion of some states in a row, by any number of workers. Each takes the next block. Whoever finds the first
+ * open block complete enters it into the search. So blocks are entered in order, and no result depends on the workers.
+ */
+final class Round {
+    static final int BLOCK = 32;
+
+    private final States states;
+    private final int[] page;
+    private final long first;
+    private final int count;
+    private final int level;
+    private final Predicate<Block> search;
+    private final Deque<Block> spare;
+    private final @Nullable Block[] complete;
+    private int taken;
+    private int entered;
+    private boolean isEntering;
+    private boolean isOver;
+    private boolean isCutShort;
+    private @Nullable Throwable thrown;
+
+    /**
+     * A round for states of one page and one level.
+     *
+     * @param search enters a block, and returns whether to go on
+     * @param spare blocks that can be used again
+     */
+    Round(States states, long first, int count, int level, Predicate<Block> search, Deque<Block> spare) {
+        this.states = states;
+        page = states.page(first);
+        this.first = first;
+        this.count = count;
+        this.level = level;
+        this.search = search;
+        this.spare = spare;
+        complete = new Block[(count + BLOCK - 1) / BLOCK];
+    }
+
+    int blocks() {
+        return complete.length;
+    }
+
+    /** The first state whose successors are not entered. */
+    long end() {
+        return first + Math.min(count, entered * BLOCK);
+    }
+
+    /** Whether a worker has given up a block, because the heap was full or because it needs to be alone. */
+    boolean isCutShort() {
+        if (thrown instanceof Error error) {
+            throw error;
+        } else if (thrown != null) {
+            throw (RuntimeException) thrown;
+        }
+        return isCutShort;
+    }
+
+    void work(Worker worker) {
+        try {
+            for (Block block = take(); block != null; block = take()) {
+                int size = (int) Math.min(BLOCK, first + count - block.first);
+                worker.expand(block, page, states.offset(block.first), size, level, null);
+                for (Block next = deliver(block); next != null; ) {
+                    next = afterEntering(next, search.test(next));
+                }
+            }
+        } catch (RuntimeException | Error e) {
+            stop(e);
+        }
+    }
+
+    private synchronized void stop(Throwable why) {
+        isCutShort = true;
+        thrown = thrown != null || why instanceof Heap.Full ? thrown : why;
+    }
+
+    private synchronized @Nullable Block take() {
+        if (isOver || isCutShort || taken == complete.length) {
+            return null;
+        }
+        Block block = spare.isEmpty() ? new Block(states.width()) : spare.pop();
+        block.clear(first + (long) BLOCK * taken++);
+        return block;
+    }
+
+    /** Returns the block that the caller must enter, if there is one. */
+    private synchronized @Nullable Block deliver(Block block) {
+        complete[(int) ((block.first - first) / BLOCK)] = block;
+        return isEntering ? null : toEnter();
+    }
+
+    private synchronized @Nullable Block afterEntering(Block block, boolean goesOn) {
+        spare.push(block);
+        entered++;
+        isOver = !goesOn;
+        return toEnter();
+    }
+
+    private @Nullable Block toEnter() {
+        Block next = isOver || entered == complete.length ? null : complete[entered];
+        isEntering = next != null;
+        return next;
+    }
+}
