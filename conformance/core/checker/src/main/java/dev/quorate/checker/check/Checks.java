@@ -1,7 +1,6 @@
 package dev.quorate.checker.check;
 
-import dev.quorate.checker.engine.StepEngine;
-import dev.quorate.checker.engine.StepEngine.Answer;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Library;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -39,16 +37,14 @@ public record Checks(
         Engine engine,
         OptionalInt threads,
         boolean isAlone,
-        Function<StepEngine.Task, Answer> searcher) {
-
-    private static final Function<StepEngine.Task, Answer> HERE = StepEngine::check;
+        Searcher searcher) {
 
     /** Checks in which the engine has as many threads as TLC has workers. */
     public Checks(List<Path> library, TlcOptions tlc, Path output, Engine engine) {
-        this(library, tlc, output, engine, tlc.workers(), false, HERE);
+        this(library, tlc, output, engine, tlc.workers(), false, ModelChecker::search);
     }
 
-    /** Checks with the engine, and with TLC only where the engine cannot check a model. */
+    /** Checks with the engine. */
     public Checks(List<Path> library, TlcOptions tlc, Path output) {
         this(library, tlc, output, Engine.STEPS);
     }
@@ -98,7 +94,7 @@ public record Checks(
     }
 
     /** The same checks with another way to run the engine. */
-    public Checks by(Function<StepEngine.Task, Answer> other) {
+    public Checks by(Searcher other) {
         return new Checks(named, tlc, output, engine, threads, isAlone, other);
     }
 

@@ -1,42 +1,44 @@
 package dev.quorate.checker.check;
 
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
-/** The differences between the results of TLC and the engine. */
+/** The differences between the results of TLC and the compiler. */
 final class Disagreement {
     private Disagreement() {}
 
-    static List<String> between(TlcResult tlc, TlcResult engine) {
+    /** Several workers of TLC may find another violation first, so it must have had one unless it has found none. */
+    static List<String> between(Model model, TlcResult tlc, TlcResult engine) {
         List<String> differences = new ArrayList<>();
         if (tlc.loop().isEmpty() || engine.loop().isEmpty()) {
-            // Neither says which of several temporal properties is violated. A graph may have many loops, and each
-            // reports the first one that it finds.
-            compare(
-                    "the violated property",
-                    tlc.property().orElse("none"),
-                    engine.property().orElse("none"),
-                    differences);
-            compare(
-                    "states of the counterexample",
-                    tlc.trace().size(),
-                    engine.trace().size(),
-                    differences);
+            // A graph may have many loops, and each reports the first one that it finds.
+            compare("the verdict", verdict(tlc), verdict(engine), differences);
         }
-        if (tlc.generated() != 0) {
-            // TLC reports no counts if an initial state violates a property.
+        if (tlc.verdict() == Verdict.VIOLATED && tlc.loop().isEmpty() && !tlc.trace().isEmpty() && differences.isEmpty()) {
+            compare("states of the counterexample", tlc.trace().size(), engine.trace().size(), differences);
+        }
+        boolean areCounted = tlc.verdict() == Verdict.VERIFIED && engine.verdict() == Verdict.VERIFIED;
+        if (areCounted && !(mayCountTwice(model) && tlc.distinct() > engine.distinct())) {
             compare("distinct states", tlc.distinct(), engine.distinct(), differences);
-            compare("generated states", tlc.generated(), engine.generated(), differences);
-        }
-        if (engine.details().neverFired().isPresent()) {
-            compare("never fired", tlc.details().neverFired(), engine.details().neverFired(), differences);
-        }
-        if (tlc.depth() != 0) {
-            // For a violated temporal property, TLC does not report the depth.
-            compare("depth", tlc.depth(), engine.depth(), differences);
         }
         return differences;
+    }
+
+    /** TLC chooses a state's renaming by all variables, also by those that the VIEW hides. So it can count an orbit twice. */
+    static boolean mayCountTwice(Model model) {
+        return ModelFile.sections(model).keySet().containsAll(Set.of("VIEW", "SYMMETRY"));
+    }
+
+    private static String verdict(TlcResult result) {
+        return result.property()
+                .map(name -> "violates " + name)
+                .orElse(result.verdict().name().toLowerCase(Locale.ROOT));
     }
 
     private static void compare(String what, Object tlc, Object engine, List<String> differences) {

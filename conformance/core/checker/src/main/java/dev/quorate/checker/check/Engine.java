@@ -2,9 +2,9 @@ package dev.quorate.checker.check;
 
 /** Says which model checker searches the state graph. */
 public enum Engine {
-    /** Quorate's engine, which evaluates each local step once. TLC checks the models that it refuses. */
+    /** Quorate's engine, which compiles the spec. */
     STEPS,
-    /** TLC alone. */
+    /** TLC. If the bundled version finds nothing, the engine must agree. */
     TLC,
     /** Both, one after the other. Their results must be equal. */
     BOTH

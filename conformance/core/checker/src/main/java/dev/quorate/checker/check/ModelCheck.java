@@ -2,7 +2,6 @@ package dev.quorate.checker.check;
 
 import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.graph.Search;
-import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
@@ -10,7 +9,6 @@ import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.Alias;
-import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
@@ -112,11 +110,6 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** @param failed receives a violation or an error before it is explained, which may take longer than the search */
     private ModelOutcome judged(Consumer<ModelOutcome> failed) {
-        try {
-            ConfigurationSyntax.check(model.file(), model.text());
-        } catch (BadInputException e) {
-            return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));
-        }
         Found found = withNamedProperty(search(model, Long.MAX_VALUE));
         TlcResult result = found.search.result();
         // To evaluate only an expression, the TLA+ Toolbox writes a false initial predicate, and marks it.
@@ -131,8 +124,9 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
             return outcome;
         }
         failed.accept(outcome);
-        // We cannot tell whether a newer TLC could evaluate this, so every error gets the hint.
+        // We cannot tell whether a newer TLC could evaluate this, so every error of the bundled one gets the hint.
         return result.verdict() == Verdict.ERROR
+                        && found.whyTlc.isPresent()
                         && checks.usesBundledTlc()
                         && !result.message().contains("--tla2tools")
                 ? explained(outcome).withNote("If this spec works with a newer TLC, choose that one with --tla2tools.")
@@ -142,7 +136,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
     private Found search(Model searched, long most) {
         EngineChoice choice = new EngineChoice(checks, searched, criteria.steps(), most, progress);
         Search search = choice.agreed(choice.search(), criteria);
-        return new Found(search, choice.whyTlc(search.result()));
+        return new Found(search, choice.whyTlc());
     }
 
     /** The bundled TLC does not say which temporal property is violated. So this checks one at a time. */
@@ -155,7 +149,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
             return found;
         }
         // For a property that holds, the search might never end. With several workers, the counts of TLC vary.
-        long most = found.whyTlc.isEmpty() ? result.distinct() : 2 * result.distinct();
+        long most = 2 * result.distinct();
         for (String property : properties) {
             Found alone = searchWith(
                     ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property)), most);

@@ -150,8 +150,12 @@ public record ModelOutcome(
                     found.add("found %,d distinct states; add this line to the model:  \\* @distinct %d"
                             .formatted(result.distinct(), result.distinct()));
                 }
-                compare("expected %,d distinct states, found %,d", expected.distinct(), result.distinct(), found);
-                compare("expected %,d generated states, found %,d", expected.generated(), result.generated(), found);
+                boolean isCountedTwice = byTlc.isPresent()
+                        && result.distinct() > expected.distinct().orElse(Long.MAX_VALUE)
+                        && Disagreement.mayCountTwice(model);
+                if (!isCountedTwice) {
+                    compare("expected %,d distinct states, found %,d", expected.distinct(), result.distinct(), found);
+                }
                 compare("expected a depth of %d, found %d", expected.depth(), result.depth(), found);
             }
             if (isShortest) {

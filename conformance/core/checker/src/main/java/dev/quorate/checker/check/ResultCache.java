@@ -112,7 +112,6 @@ public final class ResultCache {
         List<?> settings = List.of(
                 expected.toString(),
                 expected.distinct(),
-                expected.generated(),
                 expected.length(),
                 expected.depth(),
                 expected.unreached(),

@@ -21,7 +21,7 @@ record Story(Model model, TlcResult result) {
         String rest = (model.expectation().violates().isEmpty() ? "" : ", expected " + model.expectation())
                 + (states.isEmpty() ? "" : ", after %,d steps".formatted(states.size() - 1));
         Failure failure = result.verdict() == Verdict.ERROR
-                ? Failure.error("TLC cannot evaluate the spec" + rest)
+                ? Failure.error("cannot evaluate the spec" + rest)
                 : Failure.of(result.property().orElse("nothing") + rest);
         boolean isProperty = result.property()
                 .filter(name -> !List.of("assertion", "assumption").contains(name))

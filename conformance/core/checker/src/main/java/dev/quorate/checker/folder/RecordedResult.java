@@ -78,7 +78,7 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
             return found;
         } else if (isRecorded) {
             Expectation expected = found.model().expectation();
-            boolean hasCounts = Stream.of(expected.distinct(), expected.generated(), expected.depth())
+            boolean hasCounts = Stream.of(expected.distinct(), expected.depth())
                     .anyMatch(OptionalLong::isPresent);
             return found.compared(hasCounts, isShortest(found));
         } else if (result.property().equals(Optional.of("deadlock"))) {
@@ -102,7 +102,6 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
                         ? Extent.UNDECIDED
                         : result.verdict() == Verdict.TESTED ? Extent.TESTED : Extent.VERIFIED,
                 isComplete ? OptionalLong.of(result.distinct()) : OptionalLong.empty(),
-                isComplete ? OptionalLong.of(result.generated()) : OptionalLong.empty(),
                 hasLength ? OptionalLong.of(result.trace().size()) : OptionalLong.empty(),
                 isComplete && hasDepth ? OptionalLong.of(result.depth()) : OptionalLong.empty(),
                 List.of());

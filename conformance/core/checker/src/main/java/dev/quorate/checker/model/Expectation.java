@@ -11,7 +11,6 @@ import java.util.OptionalLong;
  * @param violates the property that must be violated; empty if no property may be
  * @param extent how much the search is known to cover, if nothing is violated
  * @param distinct the exact number of distinct states
- * @param generated the exact number of generated states, including duplicates
  * @param length the exact number of states of the shortest counterexample
  * @param depth the exact depth of the search, which only a search with one worker determines
  * @param unreached the exact list of the code's actions and messages that this model cannot reach, because it is too
@@ -21,7 +20,6 @@ public record Expectation(
         Optional<String> violates,
         Extent extent,
         OptionalLong distinct,
-        OptionalLong generated,
         OptionalLong length,
         OptionalLong depth,
         List<String> unreached) {
@@ -47,7 +45,7 @@ public record Expectation(
     /** No violation, with any number of states. */
     public static Expectation of(Extent extent) {
         OptionalLong any = OptionalLong.empty();
-        return new Expectation(Optional.empty(), extent, any, any, any, any, List.of());
+        return new Expectation(Optional.empty(), extent, any, any, any, List.of());
     }
 
     /** Whether so few states are expected that starting TLC takes longer than the search. */

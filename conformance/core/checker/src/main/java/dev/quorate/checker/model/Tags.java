@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * \* @expect verified            or: violates PROPERTY; or: tested, if the spec draws random values;
  *                              or: undecided, if the search cannot check all that the model asks for
  * \* @distinct 34582             the exact number of distinct states
- * \* @generated 201977           the exact number of generated states, including duplicates
+ * \* @generated 201977           ignored, because each model checker repeats other states
  * \* @length 7                   the exact number of states of the shortest counterexample
  * \* @depth 43                   the exact depth of the search; implies one worker
  * \* @workers 1                  the default is one worker if a violation or few states are expected, or if several
@@ -128,7 +128,6 @@ public final class Tags {
         String end = text.contains("\r\n") ? "\r\n" : "\n";
         StringBuilder tags = new StringBuilder("\\* @expect " + expected + end);
         expected.distinct().ifPresent(states -> tags.append("\\* @distinct " + states + end));
-        expected.generated().ifPresent(states -> tags.append("\\* @generated " + states + end));
         expected.length().ifPresent(states -> tags.append("\\* @length " + states + end));
         expected.depth().ifPresent(depth -> tags.append("\\* @depth " + depth + end));
         StringBuilder rest = new StringBuilder();
@@ -182,7 +181,6 @@ public final class Tags {
                 text.startsWith("violates ") ? Optional.of(text.substring("violates ".length())) : Optional.empty(),
                 text.startsWith("violates ") ? Extent.VERIFIED : Extent.valueOf(text.toUpperCase(Locale.ROOT)),
                 number("distinct"),
-                number("generated"),
                 number("length"),
                 number("depth"),
                 Stream.of(get("unreached").orElse("").split(",", -1))

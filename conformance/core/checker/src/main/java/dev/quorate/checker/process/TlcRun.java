@@ -192,6 +192,11 @@ public final class TlcRun {
 
     private TlcResult run(Workspace workspace, String job) throws IOException {
         long start = System.nanoTime();
+        try {
+            ConfigurationSyntax.check(model.file(), model.text());
+        } catch (BadInputException e) {
+            return TlcResult.invalid(e.getMessage());
+        }
         ModuleTexts modules = new ModuleTexts(model.module(), library, options.jars());
         Process process = workspace.start(command(workspace.folder, job, modules), home());
         if (options.jars().isEmpty() && options.properties().containsKey("tlc2.tool.queue.IStateQueue")) {
@@ -214,7 +219,8 @@ public final class TlcRun {
                 ? output.stopped(whyStopped(), time)
                 : output.result(model, modules, options, status, time);
         boolean holds = List.of(Verdict.VERIFIED, Verdict.TESTED).contains(result.verdict());
-        boolean isWholeCheck = mostStates == Long.MAX_VALUE && !seeksFairBehaviour;
+        // For the bundled TLC, the compiler looks for it.
+        boolean isWholeCheck = mostStates == Long.MAX_VALUE && !seeksFairBehaviour && !options.jars().isEmpty();
         return holds && isWholeCheck && output.checksLiveness() ? withFairBehaviour(result) : result;
     }
 
@@ -276,7 +282,6 @@ public final class TlcRun {
         OptionalInt workers = workers();
         command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
         command.add(workers.isPresent() ? Integer.toString(workers.getAsInt()) : "auto");
-        ConfigurationSyntax.check(model.file(), model.text());
         String root = model.module().getFileName().toString().replaceFirst("\\.tla$", "");
         String text = seeksFairBehaviour
                 ? ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "ALIAS", "", "PROPERTY", NEVER))

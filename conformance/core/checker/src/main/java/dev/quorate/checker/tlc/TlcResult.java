@@ -182,6 +182,13 @@ public record TlcResult(
                 new Details(details.places, details.actions, details.printed, Optional.of(actions), details.unchecked));
     }
 
+    /** The same result with what another search says about actions that never fire, and about what is unchecked. */
+    public TlcResult withFindingsOf(TlcResult other) {
+        return with(
+                trace,
+                new Details(details.places, details.actions, details.printed, other.details.neverFired, other.details.unchecked));
+    }
+
     /** The same result, which leaves this unchecked. */
     public TlcResult lacking(String unchecked) {
         return with(

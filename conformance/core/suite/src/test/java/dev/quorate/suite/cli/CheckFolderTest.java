@@ -236,7 +236,7 @@ class CheckFolderTest {
     void laterRunsAreComparedWithTheRecordedResults() throws IOException {
         write("Clock_early.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
         check("--record").assertEnds(0, "recorded in");
-        assertTrue(read("Clock.cfg").endsWith("Show\n\\* @expect verified\n\\* @distinct 12\n\\* @generated 13\n"));
+        assertTrue(read("Clock.cfg").endsWith("Show\n\\* @expect verified\n\\* @distinct 12\n"));
         assertTrue(read("Clock_early.cfg").endsWith("Early\n\\* @expect violates Early\n\\* @length 6\n"));
         check().assertEnds(0, "2 of 2 models as expected");
 
@@ -252,7 +252,7 @@ class CheckFolderTest {
         run.assertEnds(1, "Alarm.cfg has no recorded result");
         run.assertEnds(1, "Night.cfg is skipped: It takes an hour.");
         check("--record").assertEnds(0, "3 of 3 models");
-        assertTrue(read("Clock.cfg").endsWith("Show\n\\* @expect verified\n\\* @distinct 12\n\\* @generated 14\n"));
+        assertTrue(read("Clock.cfg").endsWith("Show\n\\* @expect verified\n\\* @distinct 12\n"));
         check().assertEnds(0, "3 of 3 models");
     }
 
@@ -292,7 +292,7 @@ class CheckFolderTest {
         check().assertEnds(1, "expected a violation of Early");
         check("--record").assertEnds(0, "recorded in");
         assertEquals(
-                model + " \n\\* @expect verified\n\\* @distinct 12\n\\* @generated 13\n\\* @depth 12\n",
+                model + " \n\\* @expect verified\n\\* @distinct 12\n\\* @depth 12\n",
                 read("Clock.cfg"));
     }
 
@@ -312,7 +312,7 @@ class CheckFolderTest {
         check(specs.resolve("Day.cfg")).assertEnds(1, "expected a violation of Early, found no violation");
         check(specs.resolve("Day.cfg"), "--record").assertEnds(0, "recorded in");
         assertEquals(
-                before + "\\* @expect verified\r\n\\* @distinct 12\r\n\\* @generated 13\r\n" + after, read("Day.cfg"));
+                before + "\\* @expect verified\r\n\\* @distinct 12\r\n" + after, read("Day.cfg"));
     }
 
     @Test
