@@ -209,6 +209,13 @@ public final class Term {
         return strictCall(routine, tried, place);
     }
 
+    /** The value of a term, or that of another if it fails. */
+    public static Term orElse(Term first, Term other) {
+        Slot result = new Slot(Slot.Kind.ARGUMENT, "result");
+        Term tried = of(Op.TRY, List.of(), Place.NOWHERE, first);
+        return let(result, tried, ifThenElse(isEmpty(result), other, read(result), Place.NOWHERE));
+    }
+
     /** A call that fails if an argument does. */
     public static Term strictCall(Routine routine, List<Term> arguments, Place place) {
         return new Term(Op.CALL, 0, routine, List.of(), arguments, place);
