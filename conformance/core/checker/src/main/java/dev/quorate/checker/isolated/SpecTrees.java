@@ -56,7 +56,7 @@ final class SpecTrees {
     private final IdentityHashMap<Subst[], List<Substitution>> instances = new IdentityHashMap<>();
     private final List<Definition> definitions = new ArrayList<>();
     private final BitSet variables = new BitSet();
-    private int nextId;
+    private int nextId = Definition.BINDS_A_STATE + 1;
 
     SpecTrees(ExternalModuleTable table) {
         this.table = table;
@@ -183,6 +183,12 @@ final class SpecTrees {
     private Expression application(OpApplNode node) {
         Symbol operator = symbol(node.getOperator());
         Stream<SemanticNode> arguments = Stream.of(node.getArgs());
+        if (operator.name().equals("..")
+                && node.getArgs()[0] instanceof OpApplNode first
+                && first.getOperator().getName().equals("SUBSET")) {
+            // The bundled parser binds SUBSET more tightly than TLA+ does.
+            return new Unusable("SUBSET a..b, which the parser reads as (SUBSET a)..b; write SUBSET (a..b)", place(node));
+        }
         return switch (operator instanceof Symbol.Builtin ? operator.name() : "") {
             case "$BoundedExists",
                     "$BoundedForall",

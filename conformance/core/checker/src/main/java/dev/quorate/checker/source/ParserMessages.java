@@ -11,11 +11,12 @@ import java.util.regex.Pattern;
 
 /** Rewrites the messages of TLC's parser (SANY) as {@code Clock.tla:6:41: what is wrong}. */
 public final class ParserMessages {
-    private static final Pattern FILE = Pattern.compile("Parsing file .*?([^/\\\\]+\\.tla)");
+    private static final Pattern FILE = Pattern.compile("Parsing (?:module .* in )?file .*?([^/\\\\]+\\.tla)");
     private static final Pattern SYNTAX = Pattern.compile(".* at line (\\d+), col(?:umn)? (\\d+).*");
     private static final Pattern PLACE = Pattern.compile("line (\\d+), col (\\d+) to line .* of module (\\w+)");
     private static final Pattern NOT_ASCII =
             Pattern.compile("Lexical error at line (\\d+), .*Encountered: \"\\\\u(\\p{XDigit}{4})\".*");
+    private static final Pattern PREFIX_CONFLICT = Pattern.compile("Precedence conflict.*\\b(SUBSET|UNION|DOMAIN)\\b");
     private static final Pattern MISSING =
             Pattern.compile("Cannot find source file for module (\\w+) imported in module (\\w+).*");
 
@@ -82,8 +83,8 @@ public final class ParserMessages {
                     text.append(' ').append(lines.get(j).strip());
                 }
                 Matcher at = SYNTAX.matcher(text);
-                errors.add(
-                        file + (at.matches() ? ":" + at.group(1) + ":" + at.group(2) : "") + ": Parse Error:" + text);
+                String where = file + (at.matches() ? ":" + at.group(1) + ":" + at.group(2) : "");
+                errors.add(where + ": Parse Error:" + text + advice(text.toString()));
             } else if (character.matches()) {
                 errors.add(
                         "%s:%s: TLC cannot read the character U+%s here. TLC 1.8 reads more of Unicode; --tla2tools selects it"
@@ -98,6 +99,14 @@ public final class ParserMessages {
             }
         }
         return errors;
+    }
+
+    /** How to write what is valid TLA+, but not for the bundled parser. */
+    private static String advice(String error) {
+        if (error.contains("is not properly indented")) {
+            return "\nIf the list has a CASE, and this is the next arm of an outer one, put the inner CASE in parentheses.";
+        }
+        return PREFIX_CONFLICT.matcher(error).find() ? "\nWrite parentheses, as in SUBSET (S \\X T)." : "";
     }
 
     /** Says that a module is missing, and where to get it. */

@@ -57,14 +57,10 @@ record Actions(Translator translator, Where where, State target) {
         return translator.deeper(() -> switch (meaning) {
             case Form form -> of(form);
             case Invocation call -> of(call);
-            case Closure closure when closure.expression instanceof Binder binder && isQuantifier(binder) ->
+            case Closure closure when closure.expression instanceof Binder binder && Binders.isQuantifier(binder) ->
                 quantified(binder, Binders.loops(binder), closure.scope, closure.scope);
             default -> translator.unfolder.step(meaning, where) instanceof Meaning next ? of(next) : test(meaning);
         });
-    }
-
-    private static boolean isQuantifier(Binder binder) {
-        return binder.form().equals("$BoundedExists") || binder.form().equals("$BoundedForall");
     }
 
     private Test test(Meaning formula) {
@@ -75,11 +71,11 @@ record Actions(Translator translator, Where where, State target) {
         boolean isConstant = call.arguments.isEmpty()
                 && !call.definition.free().intersects(translator.modules.allVariables())
                 && translator.value(call, where).isLeaf();
-        if (isConstant || translator.calls.isRoutine(call.definition)) {
+        if (isConstant || translator.calls.isRoutine(call)) {
             Term formula = translator.value(call, where);
             if (formula.reads().areAll(slot -> !target.slots.contains(slot))) {
                 return new Test(formula);
-            } else if (call.definition.isRecursive()) {
+            } else if (call.isRecursive) {
                 return new Action.Recursion(new Action.Unfolding(call, this), formula);
             }
         }

@@ -12,6 +12,7 @@ import dev.quorate.checker.compiler.syntax.Expression.Binder;
 import dev.quorate.checker.compiler.syntax.Expression.Bound;
 import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.syntax.Symbol.Name;
+import dev.quorate.checker.compiler.values.Values;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,6 +26,10 @@ final class Binders {
 
     static boolean isFunction(Binder binder) {
         return binder.form().contains("Fcn");
+    }
+
+    static boolean isQuantifier(Binder binder) {
+        return binder.form().equals("$BoundedExists") || binder.form().equals("$BoundedForall");
     }
 
     /** The bounds from the outermost loop to the innermost. In TLC, the first name changes fastest. */
@@ -50,6 +55,9 @@ final class Binders {
         Place place = binder.place();
         Bound bound = bounds.getFirst();
         Term set = translator.value(bound.set(), outside, where);
+        if (set.is(Values.EMPTY_SET) && isQuantifier(binder)) {
+            return binder.form().equals("$BoundedForall") ? Term.TRUE : Term.FALSE;
+        }
         Slot slot = slotFor(bound);
         Term x = Term.read(slot);
         Scope scope = bind(bound, x, inside.anchoredAt(slot), place);

@@ -10,11 +10,13 @@ import dev.quorate.checker.compiler.syntax.Modules;
 import dev.quorate.checker.compiler.syntax.Symbol;
 import dev.quorate.checker.value.Value;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ final class Bindings {
     private final Modules modules;
     private final Configuration configuration;
     private final IdentityHashMap<Object, Binding> bindings = new IdentityHashMap<>();
+    private final Set<Definition> recursiveReplacements = new HashSet<>();
 
     sealed interface Binding {}
 
@@ -51,6 +54,11 @@ final class Bindings {
         extensions.keySet().forEach(operator -> addNative(operator, operator));
         configuration.assignments().forEach(this::assign);
         configuration.replacements().forEach(this::replace);
+        for (Binding binding : bindings.values()) {
+            if (binding instanceof Other(Definition other) && Recursions.usesItself(other, this)) {
+                recursiveReplacements.add(other);
+            }
+        }
         for (Symbol.Name constant : modules.constants()) {
             if (!bindings.containsKey(constant)) {
                 throw configuration.error("the constant " + constant.name() + " is not assigned a value");
@@ -68,6 +76,10 @@ final class Bindings {
             body = body instanceof Expression.Instance instance ? instance.body() : null;
         }
         return binding;
+    }
+
+    boolean isRecursive(Definition definition) {
+        return definition.isRecursive() || recursiveReplacements.contains(definition);
     }
 
     /** A constant, a variable or a definition of the root module. */

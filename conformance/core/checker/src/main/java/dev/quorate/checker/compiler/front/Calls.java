@@ -53,19 +53,19 @@ final class Calls {
         this.translator = translator;
     }
 
-    /** Whether uses of this definition should not be inlined any more. */
-    boolean isRoutine(Definition definition) {
-        return definition.isRecursive() || large.contains(definition);
+    /** Whether uses of its definition should not be inlined any more. */
+    boolean isRoutine(Invocation call) {
+        return call.isRecursive || large.contains(call.definition);
     }
 
     Term value(Invocation call, Where where) {
         Definition definition = call.definition;
-        if (call.arguments.isEmpty() && !definition.isRecursive()) {
+        if (call.arguments.isEmpty() && !call.isRecursive) {
             return withoutArguments(call, where);
-        } else if (isRoutine(definition)) {
+        } else if (isRoutine(call)) {
             Signature signature = signature(call, where);
             List<Term> arguments = arguments(call, where);
-            if (definition.isRecursive()) {
+            if (call.isRecursive) {
                 return takesValues(call, signature)
                         ? Term.call(signature.routine, arguments, call.place)
                         : Translator.unsupported("a recursion that primes its argument", List.of(), call.place);

@@ -120,6 +120,7 @@ abstract sealed class Meaning {
     /** An application of a definition. */
     static final class Invocation extends Meaning {
         final Definition definition;
+        final boolean isRecursive;
 
         /** The scope that binds the free names of the definition. */
         final Scope home;
@@ -129,8 +130,9 @@ abstract sealed class Meaning {
         final Scope caller;
         private @Nullable Closure body;
 
-        Invocation(Definition definition, Scope home, List<Meaning> arguments, Place place, Scope caller) {
+        Invocation(Definition definition, boolean isRecursive, Scope home, List<Meaning> arguments, Place place, Scope caller) {
             this.definition = definition;
+            this.isRecursive = isRecursive;
             this.home = home;
             this.arguments = arguments;
             this.place = place;

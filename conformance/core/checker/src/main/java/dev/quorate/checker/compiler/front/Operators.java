@@ -105,7 +105,7 @@ final class Operators {
 
             case "'" -> translator.value(use.form().argument(0), use.where().primed());
             case "UNCHANGED" -> unchanged(use, use.form().argument(0));
-            case "$SquareAct" -> Term.or(List.of(unchanged(use, use.form().argument(1)), use.value(0)), use.place());
+            case "$SquareAct" -> square(use);
             case "$AngleAct" ->
                 Term.and(List.of(not(use, unchanged(use, use.form().argument(1))), use.value(0)), use.place());
             case "ENABLED" -> Actions.enabled(use);
@@ -187,6 +187,9 @@ final class Operators {
 
     /** As in TLC, a function that is written out is not built to be applied. */
     private static Term apply(Use use) {
+        if (new Selections(use.translator(), use.where()).item(use.form()) instanceof Meaning item) {
+            return use.translator().value(item, use.where());
+        }
         Term function = use.value(0);
         boolean isBuilt = function.isConstant() ? Values.isTable(function.value()) : function.hasEffect();
         if (use.shape(0) instanceof Closure closure
@@ -223,6 +226,17 @@ final class Operators {
         List<Meaning> items = new ArrayList<>();
         form.arguments.forEach(item -> items.addAll(items(translator, item, where)));
         return items;
+    }
+
+    /** {@code [A]_v}. Most steps leave v as it is, so that is asked first. But as in TLC, v needs no value if A holds. */
+    private static Term square(Use use) {
+        Meaning subscript = use.form().argument(1);
+        Term stays = unchanged(use, subscript);
+        boolean isPlain = items(use.translator(), subscript, use.where()).stream()
+                .allMatch(item -> use.translator().value(item, use.where()).isLeaf());
+        return Term.or(
+                isPlain ? List.of(stays, use.value(0)) : List.of(Term.orElse(stays, Term.FALSE), use.value(0), stays),
+                use.place());
     }
 
     private static Term unchanged(Use use, Meaning expression) {

@@ -81,6 +81,7 @@ final class Published {
         return switch (use.form().name) {
             case "IOUtils!IOEnv" -> use.host((values, _) -> environment(values));
             case "IOUtils!atoi" -> use.host((values, x) -> number(values, x[0]));
+            case "TLCExt!TLCModelValue" -> use.host((values, x) -> values.modelValue(text(values, x[0])));
             case "Json!ToJson" -> use.host((values, x) -> values.string(Json.of(values, x[0]).toString()));
             case "Json!ToJsonArray" -> use.host((values, x) -> values.string(container(values, x[0]).toString()));
             case "Json!ToJsonObject" -> use.host((values, x) -> values.string(object(values, x[0]).toString()));

@@ -90,7 +90,10 @@ record Temporal(Translator translator, Where step) {
 
     Formula formula(Meaning meaning) {
         if (!isTemporal(meaning)) {
-            return Formula.of(translator.value(meaning, step));
+            // Next to a constant, the rest of a formula may not matter, and then it need not have a value.
+            Term atom = translator.value(meaning, step);
+            OptionalInt constant = atom.hasEffect() ? OptionalInt.empty() : translator.constant(atom);
+            return Formula.of(constant.isPresent() ? Term.constant(constant.getAsInt()) : atom);
         }
         return translator.deeper(() -> switch (shape(meaning)) {
             case Form form when isTemporal(form) -> formula(form);

@@ -44,6 +44,8 @@ final class TlcOperators {
                         (values, x) -> surroundings.register(values, x[0]) == 0 ? x[1] : surroundings.register(values, x[0]),
                         Slot.STATEFUL);
             case "TLCExt!Trace" -> trace(use);
+            case "TLCExt!TLCFP" ->
+                use.host((values, x) -> Numbers.of(values, (int) values.hash(Listing.settled(values, x[0]))));
             case "RandomElement" ->
                 use.host((values, x) -> Samples.element(values, surroundings.random(), x[0]), Slot.RANDOM);
             case "RandomSubset" ->
@@ -106,7 +108,8 @@ final class TlcOperators {
                 : "";
         if (name.equals("level")) {
             State now = use.where().now();
-            return now == null ? translator.number(0) : Term.read(now.level);
+            // The mark keeps a definition that an assumption has used from counting as a constant.
+            return now == null ? use.host((_, _) -> Values.small(0), Slot.STATEFUL) : Term.read(now.level);
         }
         // The options do not change during a search.
         Slot[] marks = name.equals("config") || name.startsWith("-D") ? new Slot[0] : new Slot[] {Slot.STATEFUL};

@@ -24,6 +24,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Looks through names, definitions, LET and INSTANCE, to what an expression is made of. */
@@ -46,7 +47,7 @@ final class Unfolder {
     Meaning unfold(Meaning meaning, Where where) {
         Meaning last = meaning;
         for (int steps = 0; steps < MOST_STEPS; steps++) {
-            Meaning next = last instanceof Invocation call && call.definition.isRecursive() ? null : step(last, where);
+            Meaning next = last instanceof Invocation call && call.isRecursive ? null : step(last, where);
             if (next == null) {
                 return last;
             }
@@ -111,7 +112,7 @@ final class Unfolder {
             others.clear(substitution.name().id());
         }
         Scope home = scope.home(used);
-        Scope inside = home.instance(instance.substitutions(), () -> {
+        Supplier<Scope> substituted = () -> {
             Scope made = home;
             for (Substitution each : instance.substitutions()) {
                 Meaning replacement = meaningOf(each.replacement(), home);
@@ -119,7 +120,10 @@ final class Unfolder {
                 made = made.with(name, name.isVariable() ? new InstanceVariable(name, replacement) : replacement);
             }
             return made;
-        });
+        };
+        // In I!Can(I!A), an ENABLED in Can must not take the variables of the argument for its own.
+        boolean isPrivate = others.get(Definition.BINDS_A_STATE) && others.cardinality() > 1;
+        Scope inside = isPrivate ? substituted.get() : home.instance(instance.substitutions(), substituted);
         return inside.withAll(others, scope).anchoredAt(scope.anchor);
     }
 
@@ -144,7 +148,7 @@ final class Unfolder {
                 // The parameters of an instance come first.
                 List<Meaning> own = arguments.subList(arguments.size() - Bindings.arity(other), arguments.size());
                 yield other instanceof Definition definition && bindings.of(other) instanceof Bindings.Other
-                        ? new Invocation(definition, root, own, place, caller)
+                        ? invocation(definition, root, own, place, caller)
                         : apply(other, root, own, place, caller);
             }
             case Bindings.Native(String name, int arity) ->
@@ -154,11 +158,15 @@ final class Unfolder {
                 switch (symbol) {
                     case Symbol.Builtin(String name) -> new Form(name, arguments, place, caller);
                     case Definition definition ->
-                        new Invocation(definition, scope.home(definition.free()), arguments, place, caller);
+                        invocation(definition, scope.home(definition.free()), arguments, place, caller);
                     case Name name when variables.contains(name) -> new Meaning.Variable(variables.indexOf(name), place);
                     case Name name -> new Closure(new Expression.Unusable(name.name() + " outside its scope", place), root);
                 };
         };
+    }
+
+    private Invocation invocation(Definition definition, Scope home, List<Meaning> arguments, Place place, Scope caller) {
+        return new Invocation(definition, bindings.isRecursive(definition), home, arguments, place, caller);
     }
 
     private Meaning lookUp(Map<List<Value>, Value> results, List<Meaning> arguments, Place place, Scope caller) {

@@ -36,7 +36,7 @@ record Use(Translator translator, Form form, Where where) {
     }
 
     Meaning shape(int index) {
-        return translator.unfolder.unfold(form.argument(index), where);
+        return new Selections(translator, where).shape(form.argument(index));
     }
 
     /** A primitive on all arguments. */

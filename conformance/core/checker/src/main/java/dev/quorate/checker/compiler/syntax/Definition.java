@@ -10,10 +10,16 @@ import dev.quorate.checker.compiler.syntax.Expression.OperatorArgument;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A defined operator, a LAMBDA, or a named theorem. It does not change once the spec is read. */
 public final class Definition implements Symbol {
+    /** No name has this id. It is among the {@link #free} ones if a definition quantifies over a state, as ENABLED does. */
+    public static final int BINDS_A_STATE = 0;
+
+    private static final Set<String> STATE_BINDERS = Set.of("ENABLED", "\\cdot", "$WF", "$SF");
+
     private final String name;
     private final List<Name> parameters;
     private final Place place;
@@ -142,7 +148,11 @@ public final class Definition implements Symbol {
         switch (symbol) {
             case Name name -> found.set(name.id());
             case Definition definition -> found.or(definition.free);
-            case Builtin _ -> {}
+            case Builtin builtin -> {
+                if (STATE_BINDERS.contains(builtin.name())) {
+                    found.set(BINDS_A_STATE);
+                }
+            }
         }
     }
 

@@ -66,6 +66,8 @@ public final class Order {
             return one == Values.FALSE ? -1 : 1;
         } else if (kind == Kind.NUMBER && otherKind == Kind.NUMBER) {
             return Integer.compare(Numbers.intOf(values, one), Numbers.intOf(values, other));
+        } else if (isAllNumbers(kind) && isAllNumbers(otherKind)) {
+            return kind.compareTo(otherKind);
         } else if (kind.isSet() && otherKind.isSet()) {
             int order = Integer.compare(
                     Listing.length(values, Listing.enumerable(values, one)),
@@ -75,6 +77,10 @@ public final class Order {
             return compare(values, Functions.table(values, one), Functions.table(values, other));
         }
         throw values.failure("cannot compare %s with %s", one, other);
+    }
+
+    private static boolean isAllNumbers(Kind kind) {
+        return kind == Kind.NATURALS || kind == Kind.INTEGERS;
     }
 
     /** Whether this is a model value that differs from every other value. */

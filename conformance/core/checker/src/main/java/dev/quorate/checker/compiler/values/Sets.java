@@ -147,6 +147,9 @@ public final class Sets {
 
     public static int union(Values values, int one, int other) {
         if (!isListed(one | other)) {
+            if (one == Values.EMPTY_SET || other == Values.EMPTY_SET) {
+                return Descriptions.requireSet(values, one == Values.EMPTY_SET ? other : one);
+            }
             // As in TLC, the listed set is asked first.
             return isListed(other)
                     ? Descriptions.of(values, Kind.UNION, other, one)
