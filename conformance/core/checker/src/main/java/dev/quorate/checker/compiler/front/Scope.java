@@ -58,10 +58,15 @@ final class Scope {
     /** The outermost scope in which these names mean the same. What is translated there is shared by most uses. */
     Scope home(BitSet names) {
         Scope scope = this;
-        while (scope.outer != null && (scope.name == null || !names.get(scope.name.id()))) {
+        while (scope.outer != null && (scope.name == null || !isAmong(scope.name, names))) {
             scope = scope.outer;
         }
         return scope;
+    }
+
+    /** An ENABLED binds all variables of its module, also those that only an argument has. */
+    private static boolean isAmong(Name name, BitSet names) {
+        return names.get(name.id()) || (name.isVariable() && names.get(Definition.BINDS_A_STATE));
     }
 
     /** This scope, and what some names mean in another one. */

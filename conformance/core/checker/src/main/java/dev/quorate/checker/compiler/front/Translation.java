@@ -236,6 +236,10 @@ public final class Translation {
         if (temporal.isPredicate(formula)) {
             add(Root.INVARIANTS, new Check(name, true), predicate(formula));
         } else if (!temporal.isTemporal(formula)) {
+            // A search leaves out stuttering steps. SANY misses an action that reaches [] as an argument.
+            if (!(temporal.shape(formula) instanceof Form square && square.name.equals("$SquareAct"))) {
+                throw spec.configuration.error("in the property " + name + ", an action follows []; write [][A]_v for it");
+            }
             add(Root.STEP_PROPERTIES, new Check(name, false), translator.value(formula, spec.step));
         } else if (formula instanceof Form inner && inner.name.equals("[]")) {
             addConjuncts(name, inner);

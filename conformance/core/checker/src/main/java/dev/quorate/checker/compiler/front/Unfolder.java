@@ -111,6 +111,9 @@ final class Unfolder {
             used.or(Definition.freeIn(substitution.replacement()));
             others.clear(substitution.name().id());
         }
+        if (others.get(Definition.BINDS_A_STATE)) {
+            used.set(Definition.BINDS_A_STATE);
+        }
         Scope home = scope.home(used);
         Supplier<Scope> substituted = () -> {
             Scope made = home;
