@@ -3,7 +3,7 @@ package dev.quorate.checker.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.checker.engine.StepEngine.Answer;
+import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
@@ -68,7 +68,7 @@ class ModelCheckTest {
     @Test
     void aSearchThatRunsOutOfTimeIsUndecided() throws IOException {
         Thread caller = Thread.currentThread();
-        ModelOutcome outcome = checks().by(task -> {
+        ModelOutcome outcome = checks().by((checker, kind) -> {
                     throw runOutOfTime(caller);
                 })
                 .check(violated(), line -> {});
@@ -102,7 +102,7 @@ class ModelCheckTest {
         TlcResult wrong = checks().check(model, line -> {}).result();
         Files.writeString(model.module(), Files.readString(model.module()).replace("x' = 1", "x' = 0"));
 
-        ModelOutcome outcome = checks().byBoth().by(task -> Answer.of(wrong)).check(model, line -> {});
+        ModelOutcome outcome = checks().byBoth().by((checker, kind) -> new Search(wrong, Optional.empty(), places -> List.of())).check(model, line -> {});
 
         assertEquals(Status.ENGINE_ERROR, outcome.status());
         assertEquals(TlcResult.Verdict.UNDECIDED, outcome.result().verdict());

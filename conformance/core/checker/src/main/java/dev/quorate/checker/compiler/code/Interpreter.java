@@ -117,10 +117,11 @@ final class Interpreter {
         int a = value(operands[0]);
         int b = operands.length > 1 ? value(operands[1]) : 0;
         // The most frequent ones are worth a direct call.
-        if (primitive == Primitive.APPLY) {
-            return Functions.apply(values, a, b);
-        } else if (primitive == Primitive.PEEK) {
-            return Functions.peek(values, a, b);
+        if (primitive == Primitive.APPLY || primitive == Primitive.PEEK) {
+            if (node.hint < 0 && operands[1].op == Op.CONSTANT) {
+                node.hint = Functions.indexOf(values, a, b);
+            }
+            return primitive == Primitive.APPLY ? Functions.apply(values, a, b) : Functions.peek(values, a, b);
         } else if (primitive == Primitive.EQUAL) {
             return Values.bool(Order.equal(values, a, b));
         }

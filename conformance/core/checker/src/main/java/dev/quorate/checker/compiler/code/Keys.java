@@ -16,11 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class Keys {
     private static final int MOST_PATHS = 8;
 
+    /** It tells which conjuncts need no evaluation. So it changes no value, and is no key. */
+    private final Slot changed;
+
     private final Merger merger;
     private final Function<Routine, Term> bodies;
     private final Map<Term, Set<Term>> paths = new HashMap<>();
 
-    Keys(Merger merger, Function<Routine, Term> bodies) {
+    Keys(Merger merger, Function<Routine, Term> bodies, Slot changed) {
+        this.changed = changed;
         this.merger = merger;
         this.bodies = bodies;
     }
@@ -44,7 +48,7 @@ final class Keys {
         Set<Term> found = new LinkedHashSet<>();
         Term path = asPath(term);
         if (path != null) {
-            add(found, path, List.of());
+            add(found, path, List.of(changed));
             return found;
         }
         for (int i = 0; i < term.operands.size(); i++) {

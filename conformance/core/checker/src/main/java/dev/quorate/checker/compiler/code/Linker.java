@@ -121,8 +121,8 @@ final class Linker {
         }
         List<Node> operands = new ArrayList<>(List.of(node));
         operands.addAll(List.of(link(keys)));
-        Memo memo = new Memo(frameSize, plan.cost(node.term), Plan.price(keys), memoBytes);
-        frameSize += 2;
+        Memo memo = new Memo(frameSize, Plan.price(keys) / 2, memoBytes);
+        frameSize += Memo.COUNTERS;
         memos.add(memo);
         return new Node(Op.MEMO, node.term, operands.toArray(Node[]::new), 0, Region.NONE, memo);
     }

@@ -147,7 +147,12 @@ final class MethodWriter {
         } else {
             Arrays.stream(node.operands).forEach(this::value);
         }
-        call(primitive);
+        int hint = node.hint;
+        if (hint >= 0) {
+            call(code.loadConstant(hint), Functions.class, primitive == Primitive.APPLY ? "applyAt" : "peekAt");
+        } else {
+            call(primitive);
+        }
     }
 
     private void withArguments(Node node, Class<?> target, String method) {

@@ -40,18 +40,21 @@ final class Plan {
     /** The keys of each term's memo. */
     final Map<Term, List<Term>> memos = new LinkedHashMap<>();
 
+    private final Slot changed;
+
     private final @Nullable Merger merger;
     private final Map<Term, Integer> uses = new HashMap<>();
     private final Map<Term, Integer> costs = new HashMap<>();
     private final Set<Term> visited = new HashSet<>();
 
     /** @param isPlain whether terms stay as they are written, and get no memos */
-    Plan(List<Term> terms, boolean isPlain) {
+    Plan(List<Term> terms, Variables variables, boolean isPlain) {
+        changed = variables.changed();
         merger = isPlain ? null : new Merger();
         roots = terms.stream().map(this::merged).toList();
         roots.forEach(this::count);
         if (merger != null) {
-            Keys keys = new Keys(merger, this::body);
+            Keys keys = new Keys(merger, this::body, changed);
             roots.forEach(root -> placeMemos(root, keys, null));
             new ArrayList<>(memos.values()).forEach(paths -> paths.forEach(this::count));
             visited.clear();
@@ -122,7 +125,10 @@ final class Plan {
             return;
         }
         Set<Term> inner = isShared(term) ? null : outer;
-        if (!term.reads().has(Slot.Kind.MARK) && term.op != Op.TRY && cost(term) > 2 * LOOKUP) {
+        // Skipping a conjunct is cheaper than looking it up.
+        boolean skips = term.op == Op.IF && term.operands.getFirst().reads().has(changed);
+        boolean isCandidate = !term.reads().has(Slot.Kind.MARK) && !skips && term.op != Op.TRY && term.target != Primitive.IS_SAME;
+        if (isCandidate && cost(term) > 2 * LOOKUP) {
             Set<Term> paths = keys.of(term);
             if (!paths.isEmpty() && !paths.equals(inner) && cost(term) > price(paths) * 3 / 2) {
                 memos.put(term, List.copyOf(paths));

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public enum Primitive {
     EQUAL(Order.class, "equal", Form.TEST_2, 1),
     EITHER(Values.class, "either", Form.TEST_2, 0),
+    IS_SAME(Values.class, "isSame", Form.TEST_2, 0),
     PLUS(Numbers.class, "plus", Form.VALUE_2, 1),
     MINUS(Numbers.class, "minus", Form.VALUE_2, 1),
     TIMES(Numbers.class, "times", Form.VALUE_2, 1),

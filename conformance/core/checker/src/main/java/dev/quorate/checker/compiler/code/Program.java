@@ -45,7 +45,7 @@ public final class Program {
         this.variables = variables;
         this.mode = mode;
         covered = new boolean[actions];
-        Plan plan = new Plan(terms, mode == Mode.PLAIN);
+        Plan plan = new Plan(terms, variables, mode == Mode.PLAIN);
         linker = new Linker(plan, variables, loop -> new DeferredBody(loop, this));
         roots = plan.roots.stream().map(linker::link).toArray(Node[]::new);
         stateCells = linker.regionOf(Slot.STATE);
@@ -76,6 +76,11 @@ public final class Program {
 
     public Machine newMachine(Values values) {
         return new Machine(this, values, new int[linker.frameSize()]);
+    }
+
+    /** Lets the memos that were given up try again. */
+    public void retryMemos() {
+        linker.memos.forEach(Memo::retry);
     }
 
     public boolean isCovered(int action) {

@@ -209,6 +209,11 @@ public final class Term {
         return strictCall(routine, tried, place);
     }
 
+    /** Whether a formula is TRUE. It is not if it fails. */
+    public static Term succeeds(Term formula) {
+        return primitive(Primitive.IS_SAME, Place.NOWHERE, of(Op.TRY, List.of(), Place.NOWHERE, formula), TRUE);
+    }
+
     /** A call that fails if an argument does. */
     public static Term strictCall(Routine routine, List<Term> arguments, Place place) {
         return new Term(Op.CALL, 0, routine, List.of(), arguments, place);

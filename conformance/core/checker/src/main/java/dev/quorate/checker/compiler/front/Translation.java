@@ -53,6 +53,7 @@ public final class Translation {
     private final Map<Root, List<Conjunct>> conjuncts = new EnumMap<>(Root.class);
     private final Map<String, List<Formula>> liveness = new LinkedHashMap<>();
     private final List<Formula> fairness = new ArrayList<>();
+    private final List<Meaning> invariants = new ArrayList<>();
     private int[] shown;
 
     private record Conjunct(int check, Term formula) {}
@@ -83,6 +84,10 @@ public final class Translation {
         configuration.all("PROPERTY").forEach(this::addProperty);
         for (Root root : List.of(Root.INVARIANTS, Root.INITIAL_PROPERTIES, Root.STEP_PROPERTIES)) {
             roots.put(root, firstViolated(conjuncts.getOrDefault(root, List.of())));
+        }
+        if (has(Root.INVARIANTS)) {
+            Term allHold = new Predicates(translator, spec.afterStep).allHold(invariants);
+            roots.compute(Root.INVARIANTS, (_, each) -> Term.ifThenElse(allHold, translator.number(0), each, Place.NOWHERE));
         }
         if (!liveness.isEmpty()) {
             behaviours.temporal().forEach(conjunct -> fairness.add(temporal.formula(conjunct)));
@@ -195,7 +200,7 @@ public final class Translation {
         if (!temporal.isPredicate(invariant)) {
             throw spec.configuration.error("the invariant " + name + " is not a state predicate: it has primes or temporal operators");
         }
-        add(Root.INVARIANTS, new Check(name, true), predicate(invariant));
+        addInvariant(name, invariant);
     }
 
     private void add(Root root, Check check, Term formula) {
@@ -234,7 +239,7 @@ public final class Translation {
 
     private void addAlways(String name, Form always, Meaning formula) {
         if (temporal.isPredicate(formula)) {
-            add(Root.INVARIANTS, new Check(name, true), predicate(formula));
+            addInvariant(name, formula);
         } else if (!temporal.isTemporal(formula)) {
             add(Root.STEP_PROPERTIES, new Check(name, false), translator.value(formula, spec.step));
         } else if (formula instanceof Form inner && inner.name.equals("[]")) {
@@ -244,26 +249,13 @@ public final class Translation {
         }
     }
 
-    /** A predicate for the state after a step. It held before, so it skips each conjunct whose variables stay. */
     private Term predicate(Meaning formula) {
-        Term whole = translator.value(formula, spec.afterStep);
-        Reads reads = whole.reads();
-        Variables variables = translator.variables;
-        if (whole.isConstant() || reads.has(Slot.Kind.MARK)) {
-            return whole;
-        } else if (translator.unfolder.unfold(formula, spec.afterStep) instanceof Form form
-                && (form.name.equals("$ConjList") || form.name.equals("\\land"))) {
-            return Term.and(form.arguments.stream().map(this::predicate).toList(), form.place);
-        }
-        int mask = 0;
-        for (int i = 0; i < variables.size(); i++) {
-            mask |= reads.has(variables.next().get(i)) ? Variables.bit(i) : 0;
-        }
-        if (mask == 0 || reads.has(variables.nextLevel())) {
-            return whole;
-        }
-        Term isTouched = Term.primitive(Primitive.SHARE_A_BIT, Place.NOWHERE, Term.read(variables.changed()), translator.number(mask));
-        return Term.ifThenElse(isTouched, whole, Term.TRUE, whole.place());
+        return new Predicates(translator, spec.afterStep).of(formula);
+    }
+
+    private void addInvariant(String name, Meaning formula) {
+        invariants.add(formula);
+        add(Root.INVARIANTS, new Check(name, true), predicate(formula));
     }
 
     private Term firstViolated(List<Conjunct> all) {

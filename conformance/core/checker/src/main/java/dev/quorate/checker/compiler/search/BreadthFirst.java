@@ -43,6 +43,9 @@ final class BreadthFirst {
     /** The first state that is not expanded. */
     private long next = -1;
 
+    /** The state at which the memos have last got another chance. */
+    private long lastRetry;
+
     /** Whether one worker must do the next round alone. */
     private boolean mustBeAlone;
 
@@ -138,6 +141,10 @@ final class BreadthFirst {
         TimeLimit.check();
         progress.report(() -> String.format("%,d states generated, %,d distinct", graph.generated(), graph.states.size()));
         makeRoom();
+        if (next > 4 * lastRetry) {
+            lastRetry = next;
+            program.retryMemos();
+        }
         if (!graph.keepsStates) {
             graph.states.advanceTo(next, model.spec().values());
         }

@@ -44,8 +44,27 @@ public final class Functions {
     }
 
     public static int apply(Values values, int function, int x) {
-        int index = isTable(function) ? Sets.scan(values, values.part(function, 0), x) : -1;
+        int index = indexOf(values, function, x);
         return index >= 0 ? values.part(function, index + 1) : lookUp(values, function, x);
+    }
+
+    /** The same for an argument that probably has this index in the domain. */
+    public static int applyAt(Values values, int function, int x, int index) {
+        return isAt(values, function, x, index) ? values.part(function, index + 1) : apply(values, function, x);
+    }
+
+    /** The same for {@link #peek}. */
+    public static int peekAt(Values values, int function, int x, int index) {
+        return isAt(values, function, x, index) ? values.part(function, index + 1) : peek(values, function, x);
+    }
+
+    /** The index of an argument in the domain of a table, if it is quickly found; otherwise -1. */
+    public static int indexOf(Values values, int function, int x) {
+        return isTable(function) ? Sets.scan(values, values.part(function, 0), x) : -1;
+    }
+
+    private static boolean isAt(Values values, int table, int x, int index) {
+        return isTable(table) && index < values.size(table) - 1 && values.part(values.part(table, 0), index) == x;
     }
 
     /**
@@ -53,7 +72,7 @@ public final class Functions {
      * fails, and evaluates no described function.
      */
     public static int peek(Values values, int function, int x) {
-        int index = isTable(function) ? Sets.scan(values, values.part(function, 0), x) : -1;
+        int index = indexOf(values, function, x);
         return index >= 0 ? values.part(function, index + 1) : peekFurther(values, function, x);
     }
 
@@ -131,8 +150,8 @@ public final class Functions {
         int j = 0;
         for (int k = 0; k < values.size(domain); k++) {
             int x = values.part(domain, k);
-            boolean isMine = isAt(values, mine, i, x);
-            boolean isTheirs = !isMine || isAt(values, theirs, j, x);
+            boolean isMine = hasAt(values, mine, i, x);
+            boolean isTheirs = !isMine || hasAt(values, theirs, j, x);
             i += isMine ? 1 : 0;
             j += isTheirs ? 1 : 0;
             values.push(isMine ? values.part(one, i) : values.part(other, j));
@@ -140,7 +159,7 @@ public final class Functions {
         return fromStack(values, start);
     }
 
-    private static boolean isAt(Values values, int set, int index, int x) {
+    private static boolean hasAt(Values values, int set, int index, int x) {
         boolean mayDifferInForm = values.hasDescription(x) || values.hasDescription(set);
         return index < values.size(set)
                 && (values.part(set, index) == x || (mayDifferInForm && Order.equal(values, values.part(set, index), x)));

@@ -50,16 +50,16 @@ public final class Hashes {
         return value;
     }
 
-    /** A longer cache with the same entries. */
-    public static long[] grown(long[] cache, int length) {
-        long[] longer = new long[length];
+    /** A cache of another length, with those entries that fit. */
+    public static long[] resized(long[] cache, int length) {
+        long[] other = new long[length];
         for (int at = 0; at < cache.length; at += 2) {
             long value = cache[at + 1];
             if (value != 0) {
-                put(longer, cache[at] ^ value, (int) value);
+                put(other, cache[at] ^ value, (int) value);
             }
         }
-        return longer;
+        return other;
     }
 
     private static int index(long[] cache, long key) {

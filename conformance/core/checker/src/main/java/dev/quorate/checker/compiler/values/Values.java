@@ -120,6 +120,11 @@ public final class Values {
         return values.isTrue(other) || isFirst;
     }
 
+    /** Whether two values have the same form. Either may be 0. */
+    public static boolean isSame(Values unused, int one, int other) {
+        return one == other;
+    }
+
     public Kind kind(int value) {
         return isSmall(value) ? Kind.NUMBER : kindIn(cells[address(value)]);
     }
