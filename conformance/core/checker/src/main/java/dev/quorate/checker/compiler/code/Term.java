@@ -209,11 +209,9 @@ public final class Term {
         return strictCall(routine, tried, place);
     }
 
-    /** The value of a term, or that of another if it fails. */
-    public static Term orElse(Term first, Term other) {
-        Slot result = new Slot(Slot.Kind.ARGUMENT, "result");
-        Term tried = of(Op.TRY, List.of(), Place.NOWHERE, first);
-        return let(result, tried, ifThenElse(isEmpty(result), other, read(result), Place.NOWHERE));
+    /** Whether a formula is TRUE. It is not if it fails. */
+    public static Term succeeds(Term formula) {
+        return primitive(Primitive.IS_SAME, Place.NOWHERE, of(Op.TRY, List.of(), Place.NOWHERE, formula), TRUE);
     }
 
     /** A call that fails if an argument does. */

@@ -235,7 +235,7 @@ final class Operators {
         boolean isPlain = items(use.translator(), subscript, use.where()).stream()
                 .allMatch(item -> use.translator().value(item, use.where()).isLeaf());
         return Term.or(
-                isPlain ? List.of(stays, use.value(0)) : List.of(Term.orElse(stays, Term.FALSE), use.value(0), stays),
+                isPlain ? List.of(stays, use.value(0)) : List.of(Term.succeeds(stays), use.value(0), stays),
                 use.place());
     }
 
