@@ -3,7 +3,7 @@ package dev.quorate.checker.randomspecs;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.checker.isolated.engine.EngineBugs;
+import dev.quorate.checker.compiler.CompilerBugs;
 import dev.quorate.checker.value.Value;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plants the faults again that the engine once had, and some that its shortcuts invite. Random specs must find them, and shrink to a readable one. */
+/** Plants faults that the compiler's shortcuts invite. Random specs must find them, and shrink to a readable one. */
 class PlantedFaultsTest {
     private static final int MOST_SPECS = 50_000;
     private static final int MOST_LINES = 60;
@@ -27,28 +27,27 @@ class PlantedFaultsTest {
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "constantsFirst, Relation, split, GENERAL",
-        "fieldAsCell, Look, isComparison, GENERAL",
-        "keyAsSum, StateRules, keyOf, GENERAL",
-        "livenessWithView, LoadedModel, mergesStates, GENERAL",
-        "ignoredSubstitution, Expressions, isSubstituted, GENERAL",
-        "droppedHook, Expressions, solutions, CONJUNCTIONS",
-        "blindView, LoadedModel, collect, GENERAL",
-        "only64Cells, Cell, bit, MANY_CELLS",
-        "holdsTwice, Filters, holdsOnce, FILTERS",
-        "sameFilter, Filters, extract, FILTERS",
-        "alwaysBag, FunctionTable, isBag, MAPS",
-        "everythingComparable, ValueTable, place, GENERAL"
+        "everythingComparable, ILL_TYPED",
+        "blindKey, NESTED",
+        "lostChange, GENERAL",
+        "only30Variables, MANY_CELLS",
+        "lazyWitness, FILTERS",
+        "noRenaming, GENERAL",
+        "appendedElement, FILTERS",
+        "rightFirst, MAPS",
+        "uncheckedStep, GENERAL",
+        "lostFairness, GENERAL",
+        "lostLasso, GENERAL"
     })
-    void aRandomSpecShowsTheFault(String bug, String type, String method, String theme) {
-        String spec = (String) EngineBugs.plant(type, method, bug)
+    void aRandomSpecShowsTheFault(String bug, String theme) {
+        String spec = (String) CompilerBugs.plant(bug)
                 .call("dev.quorate.", Value.class, PlantedFaultsTest.class, "find", folder, theme);
         System.out.println(bug + spec);
         assertFalse(spec.isEmpty(), "no spec shows the fault");
         assertTrue(spec.lines().count() <= MOST_LINES, spec);
     }
 
-    /** The first spec on which the engine and TLC differ, shrunk; empty if there is none. */
+    /** The first spec on which the checkers differ, shrunk; empty if there is none. */
     public static String find(Path folder, String theme) {
         return LongStream.range(0, MOST_SPECS)
                 .mapToObj(seed -> new RandomSpec(Theme.valueOf(theme), seed, Set.of()))

@@ -1,13 +1,8 @@
 package dev.quorate.checker.randomspecs;
 
-import dev.quorate.checker.compiler.search.EngineError;
-import dev.quorate.checker.engine.StepEngine;
-import dev.quorate.checker.isolated.engine.PlainTlc;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
-import dev.quorate.checker.tlc.TlcResult;
-import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,8 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,9 +22,6 @@ import net.jqwik.api.ShrinkingDistance;
 
 /** A random spec with its configuration. jqwik shrinks it by simplifying one part after the other. */
 public final class RandomSpec implements Shrinkable<RandomSpec> {
-    /** Larger graphs take much time, and show little that is new. */
-    private static final long MOST_STATES = 1_000;
-
     private final Theme theme;
     private final long seed;
     private final Set<Long> simplified;
@@ -60,103 +50,23 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
         return theme;
     }
 
-    /**
-     * The result of a comparison.
-     *
-     * @param kind what the engine has found, in a few words
-     * @param states how many distinct states both have found
-     * @param difference empty if TLC agrees
-     */
-    record Comparison(String kind, long states, String difference) {}
-
-    /** Whether the spec is valid and small, and the engine accepts it. It may overwrite the folder. */
+    /** Whether the spec is valid and small, and has a verdict. It may overwrite the folder. */
     public boolean isDecided(Path folder) {
-        return compare(folder).states > 0;
+        return compare(folder).isDecided();
     }
 
-    /** Lets the engine and TLC check the spec, in a folder that it may overwrite. */
+    /** Lets the compiler and TLC check the spec, in a folder that it may overwrite. */
     Comparison compare(Path folder) {
-        try {
-            Comparison remembering = compare(files, folder, StepEngine.Way.MEMOS, Long.MAX_VALUE);
-            if (!remembering.difference.isEmpty() || remembering.states < 8) {
-                return remembering;
-            }
-            // An early check of liveness may come before another violation, but must not change the verdict.
-            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING, remembering.states);
-            boolean isEarlier = mixed.kind.equals("violates liveness") && !remembering.kind.equals("verified");
-            return isEarlier || mixed.kind.equals(remembering.kind)
-                    ? mixed
-                    : new Comparison(
-                            mixed.kind, 0, "%s with memos, but %s without".formatted(remembering.kind, mixed.kind));
-        } catch (EngineError e) {
-            return new Comparison("fails its own check", 0, e.getMessage());
-        }
-    }
-
-    private static Comparison compare(Map<String, String> files, Path folder, StepEngine.Way way, long livenessAfter) {
-        Model model = write(files, folder);
-        StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
-                model,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                MOST_STATES,
-                livenessAfter,
-                OptionalInt.of(3),
-                way,
-                line -> {}));
-        if (answer.result().isEmpty()) {
-            boolean isInvalid = answer.refusal().startsWith("TLC") || answer.hasFailed();
-            // TLC checks the model instead, so there is nothing to compare.
-            return new Comparison(isInvalid ? "invalid" : "refused", 0, "");
-        }
-        TlcResult engine = answer.result().get();
-        if (engine.verdict() == Verdict.UNDECIDED) {
-            return new Comparison("too large", 0, "");
-        }
-        TlcResult tlc = PlainTlc.check(model, livenessAfter);
-        // TLC does not search at all if no behaviour can violate the temporal property.
-        boolean isFalseAlarm =
-                tlc.message().equals(PlainTlc.TAUTOLOGY) && engine.loop().isPresent();
+        Comparison whole = Comparison.of(write(folder));
         String temporal = "PROPERTY " + SpecGenerator.TEMPORAL;
-        if (tlc.verdict() == Verdict.INVALID
-                && !isFalseAlarm
-                && files.get("Random.cfg").contains(temporal)) {
-            // TLC evaluates temporal formulas on every step, during the search. The engine does so afterwards, and only
-            // on steps that matter for the verdict. Any other error must be the same without the temporal property.
-            Map<String, String> safety = new HashMap<>(files);
-            safety.put("Random.cfg", files.get("Random.cfg").replace(temporal, ""));
-            return new Comparison(
-                    "without its temporal property", 0, compare(safety, folder, way, livenessAfter).difference);
+        if (whole.difference().isEmpty() || !whole.hasError() || !files.get("Random.cfg").contains(temporal)) {
+            return whole;
         }
-        String kind = engine.loop().isPresent()
-                ? "violates liveness"
-                : engine.property().isPresent() ? "violates safety" : "verified";
-        return new Comparison(kind, engine.distinct(), difference(engine, tlc));
-    }
-
-    private static String difference(TlcResult engine, TlcResult tlc) {
-        String both = "engine: %s\nTLC:    %s";
-        if (!summary(engine).equals(summary(tlc))) {
-            return both.formatted(summary(engine), summary(tlc) + " " + tlc.message());
-        } else if (engine.verdict() == Verdict.VERIFIED
-                && !engine.details().neverFired().equals(tlc.details().neverFired())) {
-            return both.formatted(engine.details(), tlc.details());
-        }
-        boolean isKnown = tlc.loop().isEmpty() && !tlc.trace().contains(Map.of());
-        return isKnown && !engine.trace().equals(tlc.trace()) ? both.formatted(engine.trace(), tlc.trace()) : "";
-    }
-
-    /** What both must agree on. A graph may have many loops, and each of the two shows the first that it finds. */
-    private static String summary(TlcResult result) {
-        return "%s, %d states, %d generated, %s"
-                .formatted(
-                        result.verdict(),
-                        result.distinct(),
-                        result.generated(),
-                        result.loop().isPresent()
-                                ? "a loop"
-                                : "a trace of " + result.trace().size());
+        // TLC evaluates temporal formulas on every step, during the search. The compiler does so afterwards, and only
+        // on steps that matter for the verdict. Any other error must be the same without the temporal property.
+        Map<String, String> safety = new HashMap<>(files);
+        safety.put("Random.cfg", files.get("Random.cfg").replace(temporal, ""));
+        return Comparison.of(write(safety, folder)).called("without its temporal property");
     }
 
     /** Writes the spec to a folder that it may overwrite. */

@@ -16,7 +16,7 @@ import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.BeforeProperty;
 import net.jqwik.api.statistics.Statistics;
 
-/** The engine and TLC must agree on the verdict, the numbers of states and the counterexample. */
+/** Both back ends and TLC must agree on the verdict, the number of states and the length of a counterexample. */
 class RandomSpecsProperties {
     private Path folder;
 
@@ -37,10 +37,10 @@ class RandomSpecsProperties {
 
     @Tag("long")
     @Property(tries = 120, seed = "1", shrinking = ShrinkingMode.FULL)
-    void theEngineAgreesWithTlc(@ForAll("specs") RandomSpec spec) {
-        RandomSpec.Comparison found = spec.compare(folder);
+    void theCompilerAgreesWithTlc(@ForAll("specs") RandomSpec spec) {
+        Comparison found = spec.compare(folder);
         assertEquals("", found.difference());
-        // An engine that refuses everything would agree, too. The usual shares are at least twice these.
+        // A compiler that refuses everything would agree, too. The usual shares are at least twice these.
         Statistics.collect(found.kind());
         Statistics.coverage(kinds -> {
             kinds.check("verified").percentage(share -> share > 15);
@@ -51,21 +51,21 @@ class RandomSpecsProperties {
                 .collect(found.states() >= 20)
                 .coverage(sizes -> sizes.check(true).percentage(share -> share > 12));
         Statistics.label(spec.theme().name()).collect(found.kind()).coverage(kinds -> {
-            kinds.check("invalid").percentage(share -> share < 60);
-            kinds.check("refused").percentage(share -> share < 60);
+            kinds.check("error").percentage(share -> share < (spec.theme() == Theme.ILL_TYPED ? 90 : 60));
+            kinds.check("undecided").percentage(share -> share < 60);
         });
     }
 
     @Tag("full")
     @Property(tries = 350, seed = "1", shrinking = ShrinkingMode.FULL)
-    void theEngineAgreesWithTlcOnMoreSpecs(@ForAll("specs") RandomSpec spec) {
-        theEngineAgreesWithTlc(spec);
+    void theCompilerAgreesWithTlcOnMoreSpecs(@ForAll("specs") RandomSpec spec) {
+        theCompilerAgreesWithTlc(spec);
     }
 
     @Tag("soak")
     @Property(tries = 3_500, shrinking = ShrinkingMode.FULL)
-    void theEngineAgreesWithTlcOnManySpecs(@ForAll("specs") RandomSpec spec) {
-        theEngineAgreesWithTlc(spec);
+    void theCompilerAgreesWithTlcOnManySpecs(@ForAll("specs") RandomSpec spec) {
+        theCompilerAgreesWithTlc(spec);
     }
 
     @Provide

@@ -11,8 +11,12 @@ import java.util.function.Supplier;
  *
  * @param names the variables and bound names that an expression may use
  * @param depth how deeply expressions may still be nested
+ * @param slips how many expressions have another type than the one that was asked for, in percent
  */
-record Terms(Choices choices, Maps maps, List<Name> names, int depth) {
+record Terms(Choices choices, Maps maps, List<Name> names, int depth, int slips) {
+    private static final List<Type> STRANGERS =
+            List.of(Type.INT, Type.BOOL, Type.PHASE, Type.OWNER, Type.RECORD, Type.SET, Type.SEQUENCE);
+
     /** A variable, a primed variable or a bound name. */
     record Name(String text, Type type) {
         Name primed() {
@@ -23,7 +27,7 @@ record Terms(Choices choices, Maps maps, List<Name> names, int depth) {
     Terms with(List<Name> more) {
         List<Name> all = new ArrayList<>(names);
         all.addAll(more);
-        return new Terms(choices, maps, all, depth);
+        return new Terms(choices, maps, all, depth, slips);
     }
 
     Terms with(String name, Type type) {
@@ -31,7 +35,7 @@ record Terms(Choices choices, Maps maps, List<Name> names, int depth) {
     }
 
     Terms deep(int levels) {
-        return new Terms(choices, maps, names, levels);
+        return new Terms(choices, maps, names, levels, slips);
     }
 
     Terms inner() {
@@ -219,6 +223,8 @@ record Terms(Choices choices, Maps maps, List<Name> names, int depth) {
         List<String> same = named(type);
         if (type.name == null) {
             return choices.any(same);
+        } else if (slips > 0 && choices.chance(slips)) {
+            return choices.oneOf(() -> literal(type), () -> literal(choices.any(STRANGERS)), () -> subject().text);
         }
         Supplier<String> plain = () -> same.isEmpty() ? literal(type) : choices.any(same);
         if (depth <= 0) {

@@ -19,9 +19,11 @@ import static dev.quorate.checker.randomspecs.Type.VOTES;
 import java.util.EnumSet;
 import java.util.List;
 
-/** The shortcuts of the engine that a spec aims at. A mix of everything would seldom reach their corners. */
+/** The shortcuts of a checker that a spec aims at. A mix of everything would seldom reach their corners. */
 enum Theme {
-    GENERAL(30, 0),
+    GENERAL(20, 0),
+    /** Some expressions have the wrong type. An error must not turn into a verdict. */
+    ILL_TYPED(10, 40),
     /** Functions whose domain changes. */
     MAPS(19, 20),
     /** Actions in which disjunctions, quantifiers and operators come before, between and after the assignments. */
@@ -49,7 +51,7 @@ enum Theme {
     /** The types of the first variable. */
     List<Type> mainTypes() {
         return switch (this) {
-            case GENERAL -> List.copyOf(EnumSet.range(INT, SHAPELESS));
+            case GENERAL, ILL_TYPED -> List.copyOf(EnumSet.range(INT, SHAPELESS));
             case MAPS -> List.of(MAP);
             case CONJUNCTIONS -> List.of(INT, SET, SET, VOTES, NETWORK, FUNCTION, SEQUENCE, MAP);
             case FILTERS -> List.of(SET, MAP);
@@ -62,7 +64,7 @@ enum Theme {
     /** The types of the other variables. Most have few values, because the first one has many. */
     List<Type> otherTypes() {
         return switch (this) {
-            case GENERAL, FILTERS, WIDE -> List.of(BOOL, INT);
+            case GENERAL, ILL_TYPED, FILTERS, WIDE -> List.of(BOOL, INT);
             case MAPS -> List.of(BOOL, BOOL, INT, INT, OWNER, SEQUENCE, MAP, MAP);
             case CONJUNCTIONS, MANY_CELLS -> List.of(BOOL, INT, INT, INT, OWNER, SET, RECORD, FUNCTION);
             case NESTED -> List.of(BOOL, BOOL, INT, INT, OWNER, SHAPELESS, RECORDER);

@@ -1,5 +1,5 @@
 /**
- * Compares the engine with TLC on random specs.
+ * Compares the two back ends of the compiler and TLC on random specs.
  *
  * <p>Start at {@code RandomSpecsProperties}. {@code SpecGenerator} draws modules, and {@code Terms} their expressions.
  * {@code Theme} lists what a spec can aim at.

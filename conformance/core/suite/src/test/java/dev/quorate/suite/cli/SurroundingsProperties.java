@@ -3,7 +3,7 @@ package dev.quorate.suite.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.checker.isolated.engine.PlainTlc;
+import dev.quorate.checker.isolated.PlainTlc;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.randomspecs.RandomSpec;

@@ -1,12 +1,10 @@
-package dev.quorate.checker.isolated.engine;
+package dev.quorate.checker.isolated;
 
-import dev.quorate.checker.isolated.Specs;
-import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.tlc.TlcLoader;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
-import dev.quorate.checker.value.Value;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -18,9 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -30,23 +27,22 @@ import tlc2.output.MP;
 import tlc2.output.Message;
 import tlc2.output.OutputCollector;
 import tlc2.tool.AbstractChecker;
-import tlc2.tool.EarlyLiveness;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.TLCState;
-import tlc2.tool.TLCStateInfo;
 import tlc2.tool.fp.FPSet;
 import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.tool.fp.MemFPSet;
-import tlc2.tool.impl.Coverage;
+import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.LiveWorker;
 import tlc2.util.FP64;
 import tlc2.util.NoopStateWriter;
 import util.FileUtil;
+import util.ToolIO;
 
 /**
  * Runs TLC's own model checker in this JVM, with one worker. A new JVM for each small spec would take a hundred times
- * as long. This class is in the engine's package, so that {@link TlcLoader} gives it a copy of TLC.
+ * as long. This class is in this package, so that {@link TlcLoader} gives it a copy of TLC.
  */
 public final class PlainTlc {
     /** The message if no behaviour can violate the temporal properties. */
@@ -60,29 +56,24 @@ public final class PlainTlc {
             EC.TLC_DEADLOCK_REACHED,
             EC.TLC_TEMPORAL_PROPERTY_VIOLATED);
 
-    private static final ThreadLocal<BiFunction<Model, Long, TlcResult>> COPY = ThreadLocal.withInitial(PlainTlc::load);
+    private static final ThreadLocal<Function<Model, TlcResult>> COPY = ThreadLocal.withInitial(PlainTlc::load);
 
     private PlainTlc() {}
 
-    /** Checks a model. The states of a counterexample are empty if it has a loop, or if TLC does not print them. */
+    /** Checks a model, and its liveness only at the end. The states of a counterexample are empty. */
     public static TlcResult check(Model model) {
-        return check(model, Long.MAX_VALUE);
-    }
-
-    /** The same, with a first check of liveness when states times depth reaches a number. */
-    public static TlcResult check(Model model, long livenessAfter) {
-        return COPY.get().apply(model, livenessAfter);
+        return COPY.get().apply(model);
     }
 
     @SuppressWarnings("unchecked")
-    private static BiFunction<Model, Long, TlcResult> load() {
+    private static Function<Model, TlcResult> load() {
         try {
             // Each copy of TLC registers the same name, and would print a stack trace.
             MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
             for (ObjectName name : beans.queryNames(new ObjectName("tlc2.*:*"), null)) {
                 beans.unregisterMBean(name);
             }
-            return (BiFunction<Model, Long, TlcResult>) new TlcLoader()
+            return (Function<Model, TlcResult>) new TlcLoader()
                     .loadClass(PlainTlc.class.getName() + "$Search")
                     .getDeclaredConstructor()
                     .newInstance();
@@ -92,14 +83,13 @@ public final class PlainTlc {
     }
 
     /** The part that uses TLC's classes. */
-    public static final class Search implements BiFunction<Model, Long, TlcResult> {
+    public static final class Search implements Function<Model, TlcResult> {
         @Override
-        public TlcResult apply(Model model, Long livenessAfter) {
-            EarlyLiveness.plan(livenessAfter, Long.MAX_VALUE);
+        public TlcResult apply(Model model) {
             try {
                 return search(model);
             } catch (Exception e) {
-                return result(Verdict.INVALID, String.valueOf(e), 0, 0, List.of(), false);
+                return result(Verdict.INVALID, String.valueOf(e), 0, 0, false);
             }
         }
 
@@ -107,7 +97,7 @@ public final class PlainTlc {
             FP64.Init(0);
             TLCGlobals.lnCheck = "final";
             TLCGlobals.setNumWorkers(1);
-            Tool tool = Specs.read(model, List.of());
+            Tool tool = read(model);
             // TLC expects to run only once in a JVM.
             field(LiveWorker.class, "errFoundByThread").setInt(null, -1);
             @SuppressWarnings("unchecked")
@@ -144,20 +134,18 @@ public final class PlainTlc {
                     : last.getLevel() + (first == EC.TLC_DEADLOCK_REACHED ? 0 : 1);
             boolean isViolated = VIOLATED_AT_START.contains(first) || VIOLATED_LATER.contains(first);
             Verdict verdict = first == EC.NO_ERROR ? Verdict.VERIFIED : isViolated ? Verdict.VIOLATED : Verdict.INVALID;
-            String message = first == EC.TLC_LIVE_FORMULA_TAUTOLOGY ? TAUTOLOGY : "";
+            String message = first == EC.TLC_LIVE_FORMULA_TAUTOLOGY ? TAUTOLOGY : "the code " + first;
             boolean hasLoop = first == EC.TLC_TEMPORAL_PROPERTY_VIOLATED;
-            List<TLCStateInfo> printed = OutputCollector.getTrace();
-            List<Map<String, Value>> trace = !hasLoop && printed.size() == length
-                    ? printed.stream().map(each -> values(each.state)).toList()
-                    : Collections.nCopies(length, Map.of());
-            return result(verdict, message, checker.getStatesGenerated(), states.size(), trace, hasLoop)
-                    .withNeverFired(Coverage.neverFired());
+            return result(verdict, message, states.size(), length, hasLoop);
         }
 
-        private static Map<String, Value> values(TLCState state) {
-            Map<String, Value> values = new TreeMap<>();
-            state.getVals().forEach((name, value) -> values.put(name.toString(), TlcValues.toValue(value)));
-            return values;
+        private static Tool read(Model model) {
+            ToolIO.setMode(ToolIO.TOOL);
+            ToolIO.reset();
+            TlcNames.reset();
+            ModuleFiles files = new ModuleFiles(model.module(), List.of());
+            String configuration = model.file().toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
+            return new FastTool(files.rootName(), configuration, new SpecResolver(files.home(), files));
         }
 
         private static Field field(Class<?> type, String name) throws ReflectiveOperationException {
@@ -166,23 +154,17 @@ public final class PlainTlc {
             return field;
         }
 
-        private static TlcResult result(
-                Verdict verdict,
-                String message,
-                long generated,
-                long distinct,
-                List<Map<String, Value>> trace,
-                boolean hasLoop) {
+        private static TlcResult result(Verdict verdict, String message, long distinct, int length, boolean hasLoop) {
             return new TlcResult(
                     verdict,
                     0,
                     Optional.empty(),
                     message,
-                    generated,
+                    0,
                     distinct,
                     0,
                     Duration.ZERO,
-                    trace,
+                    Collections.nCopies(length, Map.of()),
                     hasLoop ? OptionalInt.of(0) : OptionalInt.empty());
         }
     }
