@@ -1,5 +1,6 @@
 package dev.quorate.checker.compiler;
 
+import static java.util.Collections.disjoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,8 +22,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -73,7 +76,7 @@ class CompilerTest {
 
     /** Here, a node uses the highest term of all nodes. The Java code sees only its own node, so it cannot do that. */
     @Test
-    void refusesAStepThatLooksAtAnotherNode() throws IOException {
+    void aStepThatLooksAtAnotherNodeDemandsWhatNoCodeCanDo() throws IOException {
         Path models = Files.createDirectories(classes.resolve("models"));
         for (String module : List.of("Raft.tla", "models/MCRaft.tla")) {
             String spec = Files.readString(Repository.ROOT.resolve("specs/raft").resolve(module));
@@ -90,17 +93,25 @@ class CompilerTest {
         Model model = ModelFile.read(cfg);
         List<Path> library = new ArrayList<>(Repository.CATALOG.library());
         library.add(0, classes);
-        TlcResult result = new ModelChecker(model, library).search(Optional.of(SpecSteps.Kind.PROTOCOL)).result();
+        SpecSteps found = new ModelChecker(model, library)
+                .search(Optional.of(SpecSteps.Kind.PROTOCOL))
+                .steps()
+                .orElseThrow();
 
-        assertNotEquals(TlcResult.Verdict.VERIFIED, result.verdict());
-        assertTrue(result.message().contains("depends on more than its own state and the event"), result.message());
+        Map<List<Value>, Set<List<Value>>> demanded = new HashMap<>();
+        for (SpecSteps.Step step : found.steps()) {
+            demanded.computeIfAbsent(List.of(step.before(), step.event()), _ -> new HashSet<>())
+                    .add(step.outcomes().stream().map(SpecSteps.Outcome::after).toList());
+        }
+        assertTrue(demanded.values().stream()
+                .anyMatch(all -> all.stream().anyMatch(one -> all.stream().anyMatch(other -> disjoint(one, other)))));
     }
 
     /** A bug in the compiler changes the result of a model. So the model's expected result reveals the bug. */
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "noRenaming, raft/split-vote",
+        "noRenaming, abstract/voting-small",
         "uncheckedInvariant, atomic-register/stale-state",
         "uncheckedStep, fast-paxos/own-value"
     })
