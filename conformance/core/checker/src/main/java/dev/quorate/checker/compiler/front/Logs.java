@@ -61,6 +61,7 @@ public final class Logs {
 
     /** The value in a file, or the sequence of the values in its lines. */
     int read(Values values, String name, boolean isByLine) {
+        surroundings.noteReadOfMachine();
         Path file = find(name);
         try {
             return known.computeIfAbsent(

@@ -79,7 +79,7 @@ final class Published {
     static Term translate(Use use) {
         Logs files = use.translator().surroundings.logs();
         return switch (use.form().name) {
-            case "IOUtils!IOEnv" -> use.host((values, _) -> environment(values));
+            case "IOUtils!IOEnv" -> use.host((values, _) -> environment(values, use.translator().surroundings));
             case "IOUtils!atoi" -> use.host((values, x) -> number(values, x[0]));
             case "Json!ToJson" -> use.host((values, x) -> values.string(Json.of(values, x[0]).toString()));
             case "Json!ToJsonArray" -> use.host((values, x) -> values.string(container(values, x[0]).toString()));
@@ -111,7 +111,8 @@ final class Published {
         }
     }
 
-    private static int environment(Values values) {
+    private static int environment(Values values, Surroundings surroundings) {
+        surroundings.noteReadOfMachine();
         Map<String, String> all = System.getenv();
         return Functions.ofPairs(
                 values,

@@ -24,6 +24,7 @@ public final class Surroundings {
     private boolean isMuted;
     private boolean wasRandom;
     private boolean isExiting;
+    private boolean hasReadMachine;
 
     /** How far a search has come. */
     public record Figures(long generated, long distinct, long queue, int diameter) {}
@@ -63,6 +64,15 @@ public final class Surroundings {
 
     public boolean wasRandom() {
         return wasRandom;
+    }
+
+    /** Whether the spec has read a file, a property or the environment. Another machine may have other ones. */
+    public boolean hasReadMachine() {
+        return hasReadMachine;
+    }
+
+    void noteReadOfMachine() {
+        hasReadMachine = true;
     }
 
     /** Whether the spec has asked to end the search. */
@@ -120,6 +130,7 @@ public final class Surroundings {
     }
 
     String property(String name, String otherwise) {
+        noteReadOfMachine();
         return properties.getOrDefault(name, System.getProperty(name, otherwise));
     }
 

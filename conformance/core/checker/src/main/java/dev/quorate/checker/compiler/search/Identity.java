@@ -46,6 +46,11 @@ public final class Identity {
         return print == 0 ? 1 : print;
     }
 
+    /** The values that the last fingerprint was made of. The array must not be changed. */
+    int[] parts() {
+        return parts;
+    }
+
     private void set(int index, int value) {
         if (parts[index] != value) {
             parts[index] = value;
