@@ -1,7 +1,8 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.BlockEngine;
-import dev.quorate.checker.engine.BlockEngine.Chunk;
+import com.fasterxml.jackson.databind.DatabindException;
+import dev.quorate.checker.compiler.search.BlockEngine;
+import dev.quorate.checker.compiler.search.BlockEngine.Chunk;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.spark.Level.Piece;
@@ -110,7 +111,7 @@ final class Checkpoints {
                     write(level, "prints", out -> out.write(prints.array())),
                     write(level, "states", out -> out.write(chunk.states())));
         } catch (IOException | RuntimeException e) {
-            // The engine calls this, and would take any other exception for an error in the model.
+            // The clients of cloud storage throw unchecked exceptions.
             throw new UncheckedIOException("cannot write to " + this + ": " + e.getMessage(), new IOException(e));
         }
     }
@@ -188,7 +189,16 @@ final class Checkpoints {
                         "%s/level-%d.json is damaged; --fresh starts again".formatted(this, number));
             }
             return Mappers.JSON.readValue(json, Level.class);
+        } catch (DatabindException e) {
+            throw foreign();
         }
+    }
+
+    /** The error for a checkpoint from which this search cannot continue. */
+    BadInputException foreign() {
+        return new BadInputException(
+                "%s is the checkpoint of another spec, configuration or version of Quorate. --fresh discards it; --checkpoints names another folder."
+                        .formatted(this));
     }
 
     static String withChecksum(String json) {

@@ -1,7 +1,7 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.BlockEngine;
-import dev.quorate.checker.engine.BlockEngine.Source;
+import dev.quorate.checker.compiler.search.BlockEngine;
+import dev.quorate.checker.compiler.search.BlockEngine.Source;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -16,59 +16,40 @@ final class Engines {
     /** The engine that the next task uses, or null. */
     private static Open current;
 
-    /** An engine, and the number of calls that use it. */
-    private static final class Open {
-        final Source source;
-        final BlockEngine engine;
-        int users;
-
-        Open(Source source) {
-            this.source = source;
-            engine = BlockEngine.open(source);
-        }
-    }
+    private record Open(Source source, BlockEngine engine) {}
 
     private Engines() {}
 
     /** Does some work with the engine of a model. */
     static <T> T use(Source source, Function<BlockEngine, T> work) {
-        Open open = acquire(source);
+        BlockEngine engine = engineOf(source);
         try {
-            return work.apply(open.engine);
+            return work.apply(engine);
         } finally {
-            release(open);
+            makeRoom(engine);
         }
     }
 
-    private static synchronized Open acquire(Source source) {
+    private static synchronized BlockEngine engineOf(Source source) {
         if (current == null || !current.source.equals(source)) {
             close();
-            current = new Open(source);
+            current = new Open(source, new BlockEngine(source));
         }
-        current.users++;
-        return current;
+        return current.engine;
     }
 
-    @SuppressWarnings("ReferenceEquality") // An engine of the same model may have taken its place.
-    private static synchronized void release(Open open) {
-        open.users--;
-        if (open == current && Thread.currentThread().isInterrupted()) {
-            // An interruption may have left TLC in any state.
-            current = null;
-        } else if (isFull()) {
+    private static synchronized void makeRoom(BlockEngine engine) {
+        if (isFull()) {
             // Much of it may be garbage.
             System.gc();
             if (isFull()) {
-                open.engine.forget();
+                engine.forget();
             }
         }
     }
 
-    /** Frees the memory of the engine. If a cancelled task still uses it, the garbage collector does that later. */
+    /** Lets the garbage collector free the engine, once no task uses it. */
     static synchronized void close() {
-        if (current != null && current.users == 0) {
-            current.engine.close();
-        }
         current = null;
     }
 

@@ -2,7 +2,6 @@ package dev.quorate.spark;
 
 import java.io.Serializable;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -11,17 +10,15 @@ import java.util.stream.Stream;
  * level.
  *
  * @param model a hash of the model's text
- * @param facts what the restarts of the search have found out
- * @param signature that of the engine with these facts
+ * @param signature that of the engine
  * @param number 0 for the initial states
  * @param generated the number of steps in the levels before
  * @param sizes the number of states in each of the last few levels
  * @param seen oldest first
- * @param printed what the model has printed, and TLC's warnings
+ * @param printed what the model has printed, and warnings
  */
 record Level(
         String model,
-        Set<String> facts,
         long signature,
         int number,
         long generated,

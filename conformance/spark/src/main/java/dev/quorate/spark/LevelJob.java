@@ -1,9 +1,9 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.BlockEngine;
-import dev.quorate.checker.engine.BlockEngine.Ending;
-import dev.quorate.checker.engine.BlockEngine.Input;
-import dev.quorate.checker.engine.BlockEngine.Source;
+import dev.quorate.checker.compiler.search.BlockEngine;
+import dev.quorate.checker.compiler.search.BlockEngine.Ending;
+import dev.quorate.checker.compiler.search.BlockEngine.Input;
+import dev.quorate.checker.compiler.search.BlockEngine.Source;
 import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.spark.Level.Piece;
 import dev.quorate.spark.Level.Run;
@@ -16,7 +16,6 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.HashPartitioner;
@@ -44,7 +43,6 @@ import scala.Tuple2;
  */
 record LevelJob(
         Broadcast<Shared> shared,
-        Set<String> facts,
         long signature,
         int number,
         int blockSize,
@@ -86,7 +84,7 @@ record LevelJob(
      * @param stop null unless the engine has thrown something that a repeated task would throw again
      */
     record Expanded(
-            long states, List<Piece> pieces, List<Stored> seen, List<String> printed, Ending ending, Throwable stop)
+            long states, List<Piece> pieces, List<Stored> seen, Ending ending, Throwable stop)
             implements Serializable {}
 
     /** Divides a level among some cores. */
@@ -100,7 +98,7 @@ record LevelJob(
             owners *= 2;
         }
         int blockSize = (int) divide(candidates, blocks);
-        return new LevelJob(shared, level.facts(), level.signature(), level.number(), blockSize, candidates, owners);
+        return new LevelJob(shared, level.signature(), level.number(), blockSize, candidates, owners);
     }
 
     /** Rounds up. */
@@ -225,18 +223,18 @@ record LevelJob(
         try {
             requireEngine();
             return Engines.use(shared.value().source(), engine -> {
-                if (engine.signature(facts) != signature) {
+                if (engine.signature() != signature) {
                     throw new IllegalStateException("an executor reads the model differently than the driver");
                 }
                 List<Piece> pieces = new ArrayList<>();
                 Optional<Ending> ending = engine.expand(
-                        facts, inputs, shared.value().most(), chunk -> pieces.add(files.write(number + 1, chunk)));
+                        number + 1, inputs, shared.value().most(), chunk -> pieces.add(files.write(number + 1, chunk)));
                 ending.ifPresent(last -> chosen.clear((int) (last.position() - start) + 1, blockSize));
                 List<Stored> passed = block.index() == 0 ? all : List.of();
-                return new Expanded(chosen.cardinality(), pieces, passed, engine.printed(), ending.orElse(null), null);
+                return new Expanded(chosen.cardinality(), pieces, passed, ending.orElse(null), null);
             });
-        } catch (BlockEngine.Refusal | BlockEngine.Restart | EngineError | OutOfMemoryError e) {
-            return new Expanded(0, List.of(), List.of(), List.of(), null, e);
+        } catch (BlockEngine.Refusal | EngineError | OutOfMemoryError e) {
+            return new Expanded(0, List.of(), List.of(), null, e);
         }
     }
 

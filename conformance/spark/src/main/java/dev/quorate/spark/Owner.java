@@ -1,7 +1,6 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.BlockEngine;
-import dev.quorate.checker.engine.FingerprintTable;
+import dev.quorate.checker.compiler.search.BlockEngine;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.tlc.TlcResult;
 import java.util.Optional;
 
 /**
@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param answer empty if the model must be checked on one machine
  * @param note why it must; or else how it was searched
  */
-record Searched(Optional<StepEngine.Answer> answer, String note) {}
+record Searched(Optional<TlcResult> answer, String note) {}

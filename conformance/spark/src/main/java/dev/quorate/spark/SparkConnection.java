@@ -1,6 +1,6 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.tlc.TimeLimit;
 import java.io.IOException;
@@ -151,7 +151,7 @@ final class SparkConnection implements AutoCloseable {
      * @param checkpoints a path or a URI. Each model has a folder in it.
      * @param isFresh whether to discard an earlier checkpoint
      */
-    Searched search(StepEngine.Task task, String checkpoints, boolean isFresh) {
+    Searched search(ModelChecker task, String checkpoints, boolean isFresh) {
         return new SparkSearch(this, task, checkpoints).run(isFresh);
     }
 

@@ -2,14 +2,18 @@ package dev.quorate.spark;
 
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.ModelOutcome;
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
+import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.suite.cli.Distributor;
 import dev.quorate.suite.cli.Inputs;
 import dev.quorate.suite.cli.UnusedOptions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -42,7 +46,7 @@ final class SparkOptions implements Distributor {
                     + " --fresh discards them.")
     private String checkpoints;
 
-    private Function<StepEngine.Task, Searched> cluster;
+    private Function<ModelChecker, Searched> cluster;
 
     /** Where the current model was searched. */
     private volatile String note;
@@ -85,15 +89,18 @@ final class SparkOptions implements Distributor {
         return isGiven() ? checks.by(this::search) : checks;
     }
 
-    private StepEngine.Answer search(StepEngine.Task task) {
+    private Search search(ModelChecker task, Optional<SpecSteps.Kind> kind) {
+        if (kind.isPresent() || task.tlc().simulation().isPresent()) {
+            return task.search(kind);
+        }
         note = "";
         Searched searched = cluster.apply(task);
         if (searched.answer().isPresent()) {
             note = searched.note();
-            return searched.answer().get();
+            return new Search(searched.answer().get(), Optional.empty(), _ -> List.of());
         }
         note = ONE_MACHINE + (searched.note().isEmpty() ? "" : ": " + searched.note());
-        return StepEngine.check(task);
+        return task.search(kind);
     }
 
     @Override

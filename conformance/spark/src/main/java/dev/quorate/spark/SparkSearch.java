@@ -1,11 +1,11 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.BlockEngine;
-import dev.quorate.checker.engine.BlockEngine.Ending;
-import dev.quorate.checker.engine.BlockEngine.Source;
+import dev.quorate.checker.compiler.search.BlockEngine;
+import dev.quorate.checker.compiler.search.BlockEngine.Ending;
+import dev.quorate.checker.compiler.search.BlockEngine.Source;
 import dev.quorate.checker.compiler.search.EngineError;
-import dev.quorate.checker.engine.StepEngine.Answer;
-import dev.quorate.checker.engine.StepEngine.Task;
+import dev.quorate.checker.compiler.search.BlockEngine.Cause;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.tlc.TimeLimit;
@@ -24,14 +24,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.Path;
@@ -47,7 +45,7 @@ final class SparkSearch {
     private static final int TELLING = 10_000;
 
     private final SparkConnection spark;
-    private final Task task;
+    private final ModelChecker task;
     private final Checkpoints files;
     private final int most;
     private final long start = System.nanoTime();
@@ -64,7 +62,7 @@ final class SparkSearch {
     /** Says where this driver began. */
     private String resumed = "";
 
-    SparkSearch(SparkConnection spark, Task task, String checkpoints) {
+    SparkSearch(SparkConnection spark, ModelChecker task, String checkpoints) {
         this.spark = spark;
         this.task = task;
         String limit = spark.context.getConf().get(MOST, "131072");
@@ -87,7 +85,7 @@ final class SparkSearch {
         try {
             source = Source.of(task.model(), task.library());
             // A model that the engine refuses needs no folder.
-            Engines.use(source, BlockEngine::printed);
+            Engines.use(source, BlockEngine::signature);
             open(isFresh);
             TlcResult result = search();
             files.remove();
@@ -95,12 +93,12 @@ final class SparkSearch {
         } catch (BlockEngine.Refusal e) {
             return new Searched(Optional.empty(), e.getMessage());
         } catch (TimeLimit.Over e) {
-            return undecided(TimeLimit.message(task.limit()));
+            return undecided(TimeLimit.message(task.tlc().timeout()));
         } catch (OutOfMemoryError e) {
             return undecided(
                     "memory ran out (--memory or spark.executor.memory gives more, %s needs less)".formatted(MOST));
         } catch (IOException | UncheckedIOException e) {
-            return undecided(Thread.currentThread().isInterrupted() ? TimeLimit.message(task.limit()) : e.getMessage());
+            return undecided(Thread.currentThread().isInterrupted() ? TimeLimit.message(task.tlc().timeout()) : e.getMessage());
         } finally {
             Engines.close();
         }
@@ -110,9 +108,7 @@ final class SparkSearch {
     private void open(boolean isFresh) throws IOException {
         Optional<Level> latest = isFresh ? Optional.empty() : files.latest();
         if (latest.isPresent() && !isOwn(latest.get())) {
-            throw new BadInputException(
-                    "%s is the checkpoint of another spec, configuration or version of Quorate. --fresh discards it; --checkpoints names another folder."
-                            .formatted(files));
+            throw files.foreign();
         }
         try {
             files.claim();
@@ -128,52 +124,42 @@ final class SparkSearch {
 
     private boolean isOwn(Level found) throws IOException {
         return found.model().equals(hash())
-                && found.signature() == Engines.use(source, engine -> engine.signature(found.facts()));
+                && found.signature() == Engines.use(source, BlockEngine::signature);
     }
 
     private String hash() throws IOException {
         return SparkConnection.version() + "-" + UUID.nameUUIDFromBytes(Mappers.JSON.writeValueAsBytes(source));
     }
 
-    /** Begins again each time a variable turns out to have a different shape. */
     private TlcResult search() throws IOException {
         SerializableConfiguration hadoop = new SerializableConfiguration(spark.context.hadoopConfiguration());
         // Otherwise a task would go on after the time limit, and keep its core from the next model.
         spark.context.setInterruptOnCancel(true);
         shared = spark.whileRunning(
                 () -> spark.context.broadcast(new LevelJob.Shared(source, files.folder.toUri(), hadoop, most)));
-        Set<String> facts = new HashSet<>(level == null ? Set.of() : level.facts());
-        while (true) {
-            try {
-                if (level == null) {
-                    begin(Set.copyOf(facts));
-                }
-                Optional<TlcResult> result = Optional.empty();
-                while (result.isEmpty()) {
-                    result = level.candidates() == 0 ? Optional.of(verified()) : step();
-                }
-                return result.get();
-            } catch (BlockEngine.Restart e) {
-                if (!facts.add(e.getMessage())) {
-                    files.remove();
-                    throw new BlockEngine.Refusal("a variable changes its shape");
-                }
-                level = null;
-            } catch (BlockEngine.Refusal e) {
-                files.remove();
-                throw e;
+        try {
+            if (level == null) {
+                begin();
             }
+            Optional<TlcResult> result = Optional.empty();
+            while (result.isEmpty()) {
+                result = level.candidates() == 0 ? Optional.of(verified()) : step();
+            }
+            return result.get();
+        } catch (BlockEngine.Refusal e) {
+            files.remove();
+            throw e;
         }
     }
 
-    private void begin(Set<String> facts) throws IOException {
+    private void begin() throws IOException {
         files.clear();
         String model = hash();
         commit(Engines.use(source, engine -> {
             List<Piece> pieces = new ArrayList<>();
-            engine.begin(facts, most, chunk -> pieces.add(files.write(0, chunk)));
+            List<String> printed = engine.begin(most, chunk -> pieces.add(files.write(0, chunk)));
             return new Level(
-                    model, facts, engine.signature(facts), 0, 0, List.of(), pieces, List.of(), engine.printed());
+                    model, engine.signature(), 0, 0, List.of(), pieces, List.of(), printed);
         }));
     }
 
@@ -185,16 +171,16 @@ final class SparkSearch {
     /** Searches one level. Returns the result if a candidate has ended the search. */
     private Optional<TlcResult> step() throws IOException {
         TimeLimit.check();
-        if (level.distinct() > task.most()) {
+        if (level.distinct() > task.options().mostStates()) {
             throw new IOException("there are too many states");
         }
-        task.progress().accept(progress());
+        task.options().progress().accept(progress());
         Duration before = time();
         List<Expanded> blocks;
         try {
             blocks = spark.collect(
                     () -> LevelJob.of(shared, most, level, spark.cores()).plan(spark.context, level),
-                    why -> task.progress().accept(progress() + why));
+                    why -> task.options().progress().accept(progress() + why));
         } finally {
             // If another driver has taken over the folder, report that, and not the failure that it has caused.
             files.requireClaim();
@@ -222,21 +208,15 @@ final class SparkSearch {
         seen.add(new Run(parts.stream().mapToLong(Owner::statesIn).sum(), parts));
         List<Long> sizes = new ArrayList<>(level.sizes());
         sizes.add(states);
-        List<String> printed = new ArrayList<>(level.printed());
-        blocks.stream()
-                .flatMap(block -> block.printed().stream())
-                .filter(line -> !printed.contains(line))
-                .forEachOrdered(printed::add);
         Level next = new Level(
                 level.model(),
-                level.facts(),
                 level.signature(),
                 level.number() + 1,
                 level.generatedBefore(level.pieces().size()),
                 sizes.subList(Math.max(0, sizes.size() - Forecast.LEVELS), sizes.size()),
                 blocks.stream().flatMap(block -> block.pieces().stream()).toList(),
                 seen,
-                printed);
+                level.printed());
         if (next.distinct() != level.distinct() + states) {
             throw new EngineError("In level %d, the owners have %,d new states, but %,d were expanded."
                     .formatted(next.number(), next.distinct() - level.distinct(), states));
@@ -257,7 +237,7 @@ final class SparkSearch {
      * @param winners the number of new states in its level, up to the candidate itself
      */
     private TlcResult ended(Ending ending, long winners) throws IOException {
-        if (!ending.isViolation()) {
+        if (ending.cause() == Cause.FAILURE) {
             throw new BlockEngine.Refusal(ending.what());
         }
         long[] print = printAt(level, ending.position());
@@ -269,8 +249,8 @@ final class SparkSearch {
             path.push(print[0]);
         }
         List<Map<String, Value>> trace =
-                Engines.use(source, engine -> engine.trace(level.facts(), List.copyOf(path), ending));
-        Violation violation = new Violation(ending.what(), trace, OptionalInt.empty(), ending.isOfInvariant());
+                Engines.use(source, engine -> engine.trace(List.copyOf(path), ending));
+        Violation violation = new Violation(ending.what(), trace, OptionalInt.empty(), ending.cause() == Cause.INVARIANT);
         int depth = level.number() + (states > 0 ? 1 : 0);
         return TlcResult.of(task.model(), Optional.of(violation), generated, level.distinct() + states, depth, time());
     }
@@ -314,7 +294,7 @@ final class SparkSearch {
 
     private Searched answer(TlcResult result, String note) {
         return new Searched(
-                Optional.of(Answer.of(result.withPrinted(level == null ? List.of() : level.printed()))), note);
+                Optional.of(result.withPrinted(level == null ? List.of() : level.printed())), note);
     }
 
     private Duration time() {

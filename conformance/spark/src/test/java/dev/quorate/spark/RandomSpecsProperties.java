@@ -3,7 +3,7 @@ package dev.quorate.spark;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.checker.engine.StepEngine.Task;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.randomspecs.RandomSpec;
 import java.io.IOException;
@@ -45,7 +45,7 @@ class RandomSpecsProperties {
     @Tag("full")
     @Property(tries = 10)
     void sparkAgreesWithOneMachine(@ForAll("specs") RandomSpec spec) {
-        Task task = Searches.task(spec.write(folder), List.of(), MOST_STATES);
+        ModelChecker task = Searches.task(spec.write(folder), List.of(), MOST_STATES);
         String expected = Searches.onOneMachine(task);
         Assume.that(!expected.startsWith("UNDECIDED"));
         Searched searched = spark.search(task, folder, true);
@@ -54,10 +54,10 @@ class RandomSpecsProperties {
         boolean isBeyond = states.find() && Long.parseLong(states.group(1)) >= MOST_STATES;
         Assume.that(!(isBeyond && Searches.summary(searched.answer()).startsWith("UNDECIDED")));
         if (searched.answer().isEmpty()) {
-            boolean hasReason = searched.note().matches("it (has a liveness property|builds new strings).*");
-            assertTrue(hasReason || expected.equals("refused"), searched.note());
-        } else if (!expected.equals("refused")) {
-            // One machine may refuse more, because it compares values that no single executor has met.
+            boolean hasFailed = expected.matches("(?s)(ERROR|INVALID|VIOLATED The first argument of Assert).*");
+            boolean hasReason = searched.note().matches("it has (a liveness property|no initial state).*");
+            assertTrue(hasReason || hasFailed, searched.note());
+        } else {
             assertEquals(expected, Searches.summary(searched.answer()));
         }
         Statistics.collect(Searches.summary(searched.answer()).replaceFirst("(?s) .*", ""));

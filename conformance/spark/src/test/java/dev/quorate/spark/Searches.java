@@ -1,9 +1,9 @@
 package dev.quorate.spark;
 
-import dev.quorate.checker.engine.StepEngine;
-import dev.quorate.checker.engine.StepEngine.Answer;
-import dev.quorate.checker.engine.StepEngine.Task;
+import dev.quorate.checker.compiler.search.ModelChecker;
+import dev.quorate.checker.compiler.search.Options;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.TlcResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,27 +20,18 @@ final class Searches implements AutoCloseable {
                 Map.of(SparkSearch.MOST, "" + statesPerTask, "spark.hadoop.fs.flaky.impl", FlakyFiles.class.getName()));
     }
 
-    static Task task(Model model, List<Path> library, long mostStates) {
-        return new Task(
-                model,
-                library,
-                Optional.empty(),
-                Optional.empty(),
-                mostStates,
-                Long.MAX_VALUE,
-                OptionalInt.of(1),
-                StepEngine.Way.MEMOS,
-                line -> {});
+    static ModelChecker task(Model model, List<Path> library, long mostStates) {
+        return new ModelChecker(model, library)
+                .with(Options.DEFAULT.withMostStates(mostStates).withWorkers(OptionalInt.of(1)));
     }
 
-    Searched search(Task task, Path checkpoints, boolean isFresh) {
+    Searched search(ModelChecker task, Path checkpoints, boolean isFresh) {
         return spark.search(task, "flaky:" + checkpoints, isFresh);
     }
 
     /** All that a search has found, apart from its time. */
-    static String summary(Optional<Answer> answer) {
-        return answer.flatMap(Answer::result)
-                .map(found -> "%s %s, %d distinct, %d generated, depth %d, trace %s"
+    static String summary(Optional<TlcResult> answer) {
+        return answer.map(found -> "%s %s, %d distinct, %d generated, depth %d, trace %s"
                         .formatted(
                                 found.verdict(),
                                 found.message(),
@@ -51,8 +42,8 @@ final class Searches implements AutoCloseable {
                 .orElse("refused");
     }
 
-    static String onOneMachine(Task task) {
-        return summary(Optional.of(StepEngine.check(task)));
+    static String onOneMachine(ModelChecker task) {
+        return summary(Optional.of(task.check()));
     }
 
     @Override

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorate.checker.engine.StepEngine.Task;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Expectation;
@@ -66,18 +66,18 @@ class SparkSearchTest {
         FlakyFiles.beforeStates = () -> {};
     }
 
-    private Task task(String definitions, String configuration, long mostStates) throws IOException {
+    private ModelChecker task(String definitions, String configuration, long mostStates) throws IOException {
         Path module = folder.resolve("Spec.tla");
         Files.writeString(module, "---- MODULE Spec ----\nEXTENDS Naturals, Sequences, TLC\n" + definitions + "\n====");
         Path file = Files.writeString(folder.resolve("Spec.cfg"), "INIT Init\nNEXT Next\n" + configuration);
         return Searches.task(ModelFile.readPlain(file, "own", module, Expectation.VERIFIED), List.of(), mostStates);
     }
 
-    private Task bits(String invariant) throws IOException {
+    private ModelChecker bits(String invariant) throws IOException {
         return task(BITS + "Inv == " + invariant, "VIEW View\nINVARIANT Inv", Long.MAX_VALUE);
     }
 
-    private String search(Task task) {
+    private String search(ModelChecker task) {
         return Searches.summary(spark.search(task, folder, false).answer());
     }
 
@@ -85,7 +85,7 @@ class SparkSearchTest {
     @Tag("full")
     @Test
     void tasksThatFailAtRandomPlacesLoseNoState() throws IOException {
-        Task task = bits("TRUE");
+        ModelChecker task = bits("TRUE");
         FlakyFiles.FAILURES.set(0);
         FlakyFiles.inTasks = 0.1;
         assertEquals(Searches.onOneMachine(task), search(task));
@@ -97,14 +97,14 @@ class SparkSearchTest {
     @ParameterizedTest
     @ValueSource(strings = {"~(on = {1, 2} /\\ last = 1) /\\ on # {2, 5, 7}", "last # 0"})
     void aViolationHasTheCountsAndTheTraceOfOneMachine(String invariant) throws IOException {
-        Task task = bits(invariant);
+        ModelChecker task = bits(invariant);
         assertEquals(Searches.onOneMachine(task), search(task));
     }
 
     @Tag("full")
     @Test
     void aSearchContinuesWhereverItsDriverHasFailed() throws IOException {
-        Task task = bits("on # 1..8");
+        ModelChecker task = bits("on # 1..8");
         FlakyFiles.inDriver = 0.03;
         List<String> notes = new ArrayList<>();
         String found = "UNDECIDED";
@@ -130,7 +130,7 @@ class SparkSearchTest {
     @Test
     void aCheckpointOfAnotherSpecIsRefusedAndKept() throws IOException {
         interrupt();
-        Task other = bits("on # {1}");
+        ModelChecker other = bits("on # {1}");
         assertTrue(assertThrows(BadInputException.class, () -> search(other))
                 .getMessage()
                 .contains("another spec"));
@@ -149,10 +149,46 @@ class SparkSearchTest {
         Path file = folder.resolve("own-Spec/level-3.json");
         String level = Files.readAllLines(file).get(0).replace(SparkConnection.version() + "-", "older-");
         Files.writeString(file, Checkpoints.withChecksum(level));
-        Task same = bits("TRUE");
+        ModelChecker same = bits("TRUE");
         assertTrue(assertThrows(BadInputException.class, () -> search(same))
                 .getMessage()
                 .contains("version of Quorate"));
+    }
+
+    @Test
+    void aCheckpointInAnotherFormatIsRefused() throws IOException {
+        interrupt();
+        Path file = folder.resolve("own-Spec/level-3.json");
+        String level = Files.readAllLines(file).get(0).replace("\"signature\"", "\"facts\":[],\"signature\"");
+        Files.writeString(file, Checkpoints.withChecksum(level));
+        ModelChecker same = bits("TRUE");
+        assertTrue(assertThrows(BadInputException.class, () -> search(same))
+                .getMessage()
+                .contains("version of Quorate"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            x < 2 /\\ x' = x + 1                                   |                                | deadlock
+            x' = x + 1                                            | PROPERTY Step                  | Step
+            x' = x + 1                                            | INVARIANT Inv CONSTRAINT Inv   | Inv
+            x' = TLCGet("level")                                  | INVARIANT Inv                  | Inv
+            x' = x + 1 + Deep(20000)                              | INVARIANT Inv                  | Inv
+            x' = x + Len(CHOOSE s \\in {"z" \\o "z", "y" \\o ""} : TRUE) | INVARIANT Inv         | Inv
+            """)
+    void eachKindOfViolationIsThatOfOneMachine(String next, String configuration, String violated) throws IOException {
+        String spec = """
+                VARIABLE x
+                RECURSIVE Deep(_)
+                Deep(n) == IF n = 0 THEN x - x ELSE Deep(n - 1)
+                Init == x = 0
+                Inv == x < 2
+                Step == [][x' < 2]_x
+                Next ==\s""" + next;
+        ModelChecker task = task(spec, configuration == null ? "" : configuration, 100);
+        String found = search(task);
+        assertTrue(found.startsWith("VIOLATED " + violated), found);
+        assertEquals(Searches.onOneMachine(task), found);
     }
 
     @Tag("full")
@@ -189,7 +225,7 @@ class SparkSearchTest {
     @Tag("full")
     @Test
     void theTasksOfASearchEndWithItsTimeLimit() throws Exception {
-        Task task = bits("TRUE");
+        ModelChecker task = bits("TRUE");
         CountDownLatch ended = new CountDownLatch(1);
         Thread driver = new Thread(() -> search(task));
         FlakyFiles.beforeStates = () -> {
@@ -210,9 +246,8 @@ class SparkSearchTest {
     @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            x' = IF x = "" THEN CHOOSE s \\in {"a" \\o "z", "a" \\o "y"} : TRUE ELSE x | | it builds new strings
             x' = x                   | PROPERTY Live | it has a liveness property
-            x' = TLCGet("level")     |               | it uses TLCGet
+            x' = TLCGet("queue")     |               | it uses registers
             x' = Head(<<>>)          |               | an evaluation has failed
             x' = x /\\ PrintT(x)     |               | it prints
             """)
@@ -275,7 +310,7 @@ class SparkSearchTest {
     void ourModelsSurviveFailingTasks(String id) {
         Catalog catalog = Catalog.read(Path.of("../../specs"), List.of());
         Model model = catalog.select(List.of(id), Size.SMALL).get(0);
-        Task task = Searches.task(model, catalog.library(), Long.MAX_VALUE);
+        ModelChecker task = Searches.task(model, catalog.library(), Long.MAX_VALUE);
         FlakyFiles.inTasks = 0.05;
         assertEquals(Searches.onOneMachine(task), search(task));
     }

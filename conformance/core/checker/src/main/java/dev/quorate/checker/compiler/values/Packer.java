@@ -3,6 +3,7 @@ package dev.quorate.checker.compiler.values;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Writes settled values in a form that needs no heap, for a disk or another machine. Each different value is written
@@ -11,21 +12,55 @@ import java.util.Arrays;
  */
 public final class Packer {
     private final Values values;
-    private final Int2IntOpenHashMap references = new Int2IntOpenHashMap();
     private final IntArrayList packed = new IntArrayList();
+    private final IntArrayList roots = new IntArrayList();
+    private Int2IntOpenHashMap references = new Int2IntOpenHashMap();
 
-    private Packer(Values values) {
+    public Packer(Values values) {
         this.values = values;
     }
 
     /** Packs the first {@code length} values of an array. */
     public static int[] pack(Values values, int[] array, int length) {
         Packer packer = new Packer(values);
-        int[] roots = new int[length];
-        Arrays.setAll(roots, i -> packer.reference(array[i]));
-        packer.packed.addElements(packer.packed.size(), roots);
-        packer.packed.add(length);
-        return packer.packed.toIntArray();
+        for (int i = 0; i < length; i++) {
+            packer.add(array[i]);
+        }
+        return packer.packed();
+    }
+
+    /** The values that were packed, in a heap of the same spec. */
+    public static int[] unpack(Values values, int[] packed) {
+        Unpacker unpacker = new Unpacker(values, packed);
+        int[] all = new int[packed[packed.length - 1]];
+        Arrays.setAll(all, unpacker::get);
+        return all;
+    }
+
+    public void add(int value) {
+        roots.add(reference(value));
+    }
+
+    /** The length of {@link #packed}. */
+    public int size() {
+        return packed.size() + roots.size() + 1;
+    }
+
+    /** All values that were added. */
+    public int[] packed() {
+        int[] all = Arrays.copyOf(packed.elements(), size());
+        roots.getElements(0, all, packed.size(), roots.size());
+        all[all.length - 1] = roots.size();
+        return all;
+    }
+
+    /** Replaces the values that it has met, for a collection of the heap. */
+    public void moveValues(IntUnaryOperator move) {
+        Int2IntOpenHashMap moved = new Int2IntOpenHashMap(references.size());
+        references
+                .int2IntEntrySet()
+                .fastForEach(entry -> moved.put(move.applyAsInt(entry.getIntKey()), entry.getIntValue()));
+        references = moved;
     }
 
     private int reference(int value) {
@@ -42,26 +77,5 @@ public final class Packer {
         int reference = 2 * (references.size() + 1);
         references.put(value, reference);
         return reference;
-    }
-
-    /** The values that were packed, in a heap of the same spec. */
-    public static int[] unpack(Values values, int[] packed) {
-        int firstRoot = packed.length - 1 - packed[packed.length - 1];
-        IntArrayList made = new IntArrayList();
-        for (int at = 0; at < firstRoot; ) {
-            Kind kind = Kind.ALL[packed[at++]];
-            int start = values.height();
-            for (int size = packed[at++]; size > 0; size--, at++) {
-                values.push(kind.hasValues() ? resolved(packed[at], made) : packed[at]);
-            }
-            made.add(values.make(kind, start));
-        }
-        int[] roots = new int[packed.length - 1 - firstRoot];
-        Arrays.setAll(roots, i -> resolved(packed[firstRoot + i], made));
-        return roots;
-    }
-
-    private static int resolved(int reference, IntArrayList made) {
-        return Values.isSmall(reference) ? reference : made.getInt(reference / 2 - 1);
     }
 }

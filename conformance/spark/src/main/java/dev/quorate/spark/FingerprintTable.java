@@ -1,6 +1,4 @@
-package dev.quorate.checker.engine;
-
-import java.util.Arrays;
+package dev.quorate.spark;
 
 /**
  * A hash table from 128-bit fingerprints to numbers, with linear probing. The first half of a fingerprint is never 0.
@@ -8,7 +6,7 @@ import java.util.Arrays;
  * <p>The top bits choose the place. So the entries of one table are nearly in the order of any other, and looking them
  * all up reads memory from front to back, which is several times as fast as reading it at random.
  */
-public final class FingerprintTable {
+final class FingerprintTable {
     /** The value of an entry that is struck out. It keeps its place, because later ones may have probed past it. */
     private static final long STRUCK = Long.MAX_VALUE;
 
@@ -19,12 +17,12 @@ public final class FingerprintTable {
     private int size;
 
     /** Receives the entries of a table. */
-    public interface Visitor<E extends Exception> {
+    interface Visitor<E extends Exception> {
         void visit(long first, long second, long value) throws E;
     }
 
     /** An empty table with room for some entries. It grows if it needs more. */
-    public FingerprintTable(int expected) {
+    FingerprintTable(int expected) {
         bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(8, expected + expected / 2));
         entries = new long[Math.multiplyExact(ENTRY, 1 << bits)];
     }
@@ -38,12 +36,8 @@ public final class FingerprintTable {
         return at;
     }
 
-    public boolean has(long first, long second) {
-        return entries[find(first, second)] != 0;
-    }
-
     /** Adds an entry, or lowers its value. */
-    public void keepLeast(long first, long second, long value) {
+    void keepLeast(long first, long second, long value) {
         int at = find(first, second);
         if (entries[at] != 0) {
             entries[at + 2] = Math.min(entries[at + 2], value);
@@ -61,14 +55,14 @@ public final class FingerprintTable {
     }
 
     /** Hides an entry from {@link #forEach}, if there is one. */
-    public void strike(long first, long second) {
+    void strike(long first, long second) {
         int at = find(first, second);
         if (entries[at] != 0) {
             entries[at + 2] = STRUCK;
         }
     }
 
-    public <E extends Exception> void forEach(Visitor<E> visitor) throws E {
+    <E extends Exception> void forEach(Visitor<E> visitor) throws E {
         for (int at = 0; at < entries.length; at += ENTRY) {
             if (entries[at] != 0 && entries[at + 2] != STRUCK) {
                 visitor.visit(entries[at], entries[at + 1], entries[at + 2]);
@@ -76,8 +70,4 @@ public final class FingerprintTable {
         }
     }
 
-    public void clear() {
-        Arrays.fill(entries, 0);
-        size = 0;
-    }
 }
