@@ -41,13 +41,7 @@ import scala.Tuple2;
  * @param blockSize the number of candidates in each block but the last
  * @param candidates the number in all blocks
  */
-record LevelJob(
-        Broadcast<Shared> shared,
-        long signature,
-        int number,
-        int blockSize,
-        long candidates,
-        int owners)
+record LevelJob(Broadcast<Shared> shared, long signature, int number, int blockSize, long candidates, int owners)
         implements Serializable {
     /** A block with fewer than {@code most / FEWEST} candidates is not worth a task of its own. */
     private static final int FEWEST = 64;
@@ -83,8 +77,7 @@ record LevelJob(
      * @param ending null unless a candidate ends the search
      * @param stop null unless the engine has thrown something that a repeated task would throw again
      */
-    record Expanded(
-            long states, List<Piece> pieces, List<Stored> seen, Ending ending, Throwable stop)
+    record Expanded(long states, List<Piece> pieces, List<Stored> seen, Ending ending, Throwable stop)
             implements Serializable {}
 
     /** Divides a level among some cores. */

@@ -1,10 +1,10 @@
 package dev.quorate.spark;
 
 import dev.quorate.checker.compiler.search.BlockEngine;
+import dev.quorate.checker.compiler.search.BlockEngine.Cause;
 import dev.quorate.checker.compiler.search.BlockEngine.Ending;
 import dev.quorate.checker.compiler.search.BlockEngine.Source;
 import dev.quorate.checker.compiler.search.EngineError;
-import dev.quorate.checker.compiler.search.BlockEngine.Cause;
 import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
@@ -98,7 +98,10 @@ final class SparkSearch {
             return undecided(
                     "memory ran out (--memory or spark.executor.memory gives more, %s needs less)".formatted(MOST));
         } catch (IOException | UncheckedIOException e) {
-            return undecided(Thread.currentThread().isInterrupted() ? TimeLimit.message(task.tlc().timeout()) : e.getMessage());
+            return undecided(
+                    Thread.currentThread().isInterrupted()
+                            ? TimeLimit.message(task.tlc().timeout())
+                            : e.getMessage());
         } finally {
             Engines.close();
         }
@@ -123,8 +126,7 @@ final class SparkSearch {
     }
 
     private boolean isOwn(Level found) throws IOException {
-        return found.model().equals(hash())
-                && found.signature() == Engines.use(source, BlockEngine::signature);
+        return found.model().equals(hash()) && found.signature() == Engines.use(source, BlockEngine::signature);
     }
 
     private String hash() throws IOException {
@@ -158,8 +160,7 @@ final class SparkSearch {
         commit(Engines.use(source, engine -> {
             List<Piece> pieces = new ArrayList<>();
             List<String> printed = engine.begin(most, chunk -> pieces.add(files.write(0, chunk)));
-            return new Level(
-                    model, engine.signature(), 0, 0, List.of(), pieces, List.of(), printed);
+            return new Level(model, engine.signature(), 0, 0, List.of(), pieces, List.of(), printed);
         }));
     }
 
@@ -248,9 +249,9 @@ final class SparkSearch {
             print = printAt(files.level(number), print[2]);
             path.push(print[0]);
         }
-        List<Map<String, Value>> trace =
-                Engines.use(source, engine -> engine.trace(List.copyOf(path), ending));
-        Violation violation = new Violation(ending.what(), trace, OptionalInt.empty(), ending.cause() == Cause.INVARIANT);
+        List<Map<String, Value>> trace = Engines.use(source, engine -> engine.trace(List.copyOf(path), ending));
+        Violation violation =
+                new Violation(ending.what(), trace, OptionalInt.empty(), ending.cause() == Cause.INVARIANT);
         int depth = level.number() + (states > 0 ? 1 : 0);
         return TlcResult.of(task.model(), Optional.of(violation), generated, level.distinct() + states, depth, time());
     }
@@ -293,8 +294,7 @@ final class SparkSearch {
     }
 
     private Searched answer(TlcResult result, String note) {
-        return new Searched(
-                Optional.of(result.withPrinted(level == null ? List.of() : level.printed())), note);
+        return new Searched(Optional.of(result.withPrinted(level == null ? List.of() : level.printed())), note);
     }
 
     private Duration time() {

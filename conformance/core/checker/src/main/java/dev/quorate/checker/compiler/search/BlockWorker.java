@@ -223,7 +223,8 @@ final class BlockWorker {
     List<Map<String, Value>> trace(List<Long> path, Ending ending) {
         List<int[]> states = new ArrayList<>();
         for (long wanted : path) {
-            int[] next = successor(states.isEmpty() ? noState : states.getLast(), states.size(), print -> print == wanted);
+            int[] next =
+                    successor(states.isEmpty() ? noState : states.getLast(), states.size(), print -> print == wanted);
             if (next == null) {
                 throw new EngineError("No step leads to state " + (states.size() + 1) + " of the counterexample.");
             }

@@ -104,7 +104,8 @@ class BlockEngineTest {
             ending = engine.expand(level, all(levels.getLast()), 100, levels::add);
         }
         assertEquals("Inv", ending.orElseThrow().what());
-        List<Long> path = levels.stream().limit(4).map(chunk -> chunk.prints()[0]).toList();
+        List<Long> path =
+                levels.stream().limit(4).map(chunk -> chunk.prints()[0]).toList();
         assertEquals(new ModelChecker(model, List.of()).check().trace(), engine.trace(path, ending.orElseThrow()));
     }
 
@@ -151,7 +152,10 @@ class BlockEngineTest {
                 """, "")));
         assertEquals(
                 16 * 25,
-                prints.stream().map(print -> print.get(0) ^ print.get(1)).distinct().count());
+                prints.stream()
+                        .map(print -> print.get(0) ^ print.get(1))
+                        .distinct()
+                        .count());
     }
 
     @Test
@@ -174,8 +178,8 @@ class BlockEngineTest {
                 Next == x' = <<x[1], {Len(Tail([i \\in 1..25000 |-> i + x[1]])), x[1] % 7} \\cup x[2]>>
                 Inv == x[2] = {0} \\/ x[2] = {0, 24999, x[1] % 7}
                 """, "INVARIANT Inv");
-        PureModel pure = new PureModel(printer ->
-                new Source(model, List.of()).spec(new Surroundings(folder, Map.of(), 0, printer), Map.of()));
+        PureModel pure = new PureModel(
+                printer -> new Source(model, List.of()).spec(new Surroundings(folder, Map.of(), 0, printer), Map.of()));
         BlockWorker worker = new BlockWorker(pure);
         List<Chunk> levels = new ArrayList<>();
         worker.begin(2000, levels::add);
@@ -231,9 +235,10 @@ class BlockEngineTest {
     /** One machine would have stopped at the second state, before it expands the first. */
     @Test
     void aViolationInABlockComesBeforeAFailureInItsSteps() throws IOException {
-        BlockEngine engine = open(
-                model("VARIABLE x\nInit == x \\in 0..1\nNext == x' = 1 \\div x\nInv == x = 0", "INVARIANT Inv"));
-        Ending ending = engine.expand(1, all(begin(engine, 100).getFirst()), 100, _ -> {}).orElseThrow();
+        BlockEngine engine =
+                open(model("VARIABLE x\nInit == x \\in 0..1\nNext == x' = 1 \\div x\nInv == x = 0", "INVARIANT Inv"));
+        Ending ending = engine.expand(1, all(begin(engine, 100).getFirst()), 100, _ -> {})
+                .orElseThrow();
         assertEquals(List.of(1L, Cause.INVARIANT), List.of(ending.position(), ending.cause()));
     }
 
