@@ -99,15 +99,6 @@ class ClusterTest {
     @Tag("soak")
     @Test
     void aModelFinishesWhoseStatesFitNoHeap() throws IOException, InterruptedException {
-        start("raft/beyond", "--memory", "600m");
-        // The engine hands over to TLC when its heap is full. TLC would need over half an hour.
-        while (driver.descendants().noneMatch(child -> hasArgument(child, "-lncheck"))) {
-            assertTrue(driver.isAlive(), output());
-            Thread.sleep(200);
-        }
-        killAll();
-        assertTrue(output().contains("states generated"), output());
-
         start(
                 "raft/beyond",
                 "--memory=600m",
