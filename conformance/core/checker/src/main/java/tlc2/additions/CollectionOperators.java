@@ -17,7 +17,7 @@ import tlc2.value.impl.Value;
  * The CommunityModules' operators on sets, sequences and bags whose definitions are too slow, or do not give what their
  * Java code gives. Specs were written against that code, so these methods follow it, also in the order of a fold.
  *
- * <p>All are pure functions, and notice the engine's hidden values.
+ * <p>All are pure functions.
  */
 public final class CollectionOperators {
     private CollectionOperators() {}

@@ -49,7 +49,7 @@ import tlc2.value.impl.Value;
 import util.ToolIO;
 import util.UniqueString;
 
-/** The module Json, and the operators of IOUtils that read the environment. The engine leaves them to TLC. */
+/** The module Json, and the operators of IOUtils that read the environment. */
 public final class FileOperators {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

@@ -23,7 +23,7 @@ import tlc2.value.impl.Value;
 /**
  * The CommunityModules' operators on graphs whose definitions range over all sequences, which TLC cannot list. A second fingerprint is that of the releases before 18 July 2026.
  *
- * <p>All are pure functions, and notice the engine's hidden values.
+ * <p>All are pure functions.
  */
 public final class GraphOperators {
     private GraphOperators() {}

@@ -1,6 +1,6 @@
 package tlc2.additions;
 
-import dev.quorate.checker.isolated.engine.Definitions;
+import tlc2.corrections.Definitions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package tlc2.additions;
 
-import dev.quorate.checker.isolated.engine.Definitions;
+import tlc2.corrections.Definitions;
 import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.SourceLine;
 import java.io.BufferedReader;

@@ -13,7 +13,7 @@ import util.UniqueString;
  * The CommunityModules' operators on numbers whose definitions are too slow, or overflow. Where their Java code and
  * their definition give different bits, we refuse: a spec may be meant for either.
  *
- * <p>All are pure functions, and fail on the engine's hidden values.
+ * <p>All are pure functions.
  */
 public final class NumberOperators {
     private NumberOperators() {}

@@ -1,7 +1,7 @@
 package tlc2.additions;
 
 import dev.quorate.checker.isolated.SpecResolver;
-import dev.quorate.checker.isolated.engine.Definitions;
+import tlc2.corrections.Definitions;
 import dev.quorate.checker.model.ModuleFiles;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

@@ -31,7 +31,7 @@ import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.Value;
 
-/** The operators that ask TLC about its search. The engine leaves them to TLC. */
+/** The operators that ask TLC about its search. */
 public final class SearchOperators {
     /** Switches on action composition in a newer TLC. Here it is always on. */
     private static final String COMPOSITION = "-Dtlc2.tool.impl.Tool.cdot";

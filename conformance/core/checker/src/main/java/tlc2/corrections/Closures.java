@@ -10,7 +10,6 @@ import tlc2.tool.EvalControl;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
-import tlc2.tool.impl.EngineMode;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
@@ -47,9 +46,7 @@ public final class Closures {
 
     /** What an argument that is just a name stands for. For a variable, the search ends at the nearest ENABLED. */
     public static Object lookUpArgument(Context context, SymbolNode name) {
-        Object meaning = context.lookup(name, isVariable(name));
-        // Plain TLC has no such definitions in its context, and makes a new argument.
-        return meaning instanceof EngineMode.Definition ? null : meaning;
+        return context.lookup(name, isVariable(name));
     }
 
     /**

@@ -1,6 +1,5 @@
 package tlc2.corrections;
 
-import dev.quorate.checker.isolated.engine.Definitions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -9,7 +9,6 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateMut;
-import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
@@ -132,7 +131,7 @@ public final class LazyArguments {
 
     /** The same for an expression that is used as an action. */
     public static Value recallAsAction(LazyValue lazy, Tool tool, TLCState now, TLCState next) {
-        return lazy instanceof EngineMode.Definition ? null : recall(lazy, tool, now, next);
+        return recall(lazy, tool, now, next);
     }
 
     /** The same in the initial predicate, where there is no next state. */

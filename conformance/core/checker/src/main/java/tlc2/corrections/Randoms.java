@@ -1,6 +1,5 @@
 package tlc2.corrections;
 
-import dev.quorate.checker.isolated.engine.Definitions;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;

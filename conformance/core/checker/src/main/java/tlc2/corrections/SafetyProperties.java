@@ -1,7 +1,6 @@
 package tlc2.corrections;
 
 import dev.quorate.checker.isolated.SpecActions;
-import dev.quorate.checker.isolated.engine.Definitions;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

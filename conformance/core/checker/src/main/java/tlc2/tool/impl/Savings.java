@@ -19,17 +19,6 @@ public final class Savings {
         return SPREADERS.computeIfAbsent(method, any -> handle.asSpreader(array, length));
     }
 
-    /**
-     * Replaces {@code Throwable.getMessage} where TLC describes why such an operator failed. The engine ends an evaluation with an
-     * exception that has no stack trace. That one passes unchanged, because nobody would read the description.
-     */
-    public static String message(Throwable failure) {
-        if (EngineMode.isOn() && failure instanceof RuntimeException end && end.getStackTrace().length == 0) {
-            throw end;
-        }
-        return failure.getMessage();
-    }
-
     /** Replaces TLC's copy of each message to the JVM's flight recorder, which takes a tenth of a second to load. */
     public static String unrecorded(String message) {
         return message;

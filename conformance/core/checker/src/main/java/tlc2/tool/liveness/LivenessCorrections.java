@@ -1,6 +1,6 @@
 package tlc2.tool.liveness;
 
-import dev.quorate.checker.isolated.engine.Definitions;
+import tlc2.corrections.Definitions;
 import java.io.IOException;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;

@@ -7,7 +7,7 @@ import dev.quorate.bugs.Original;
 import dev.quorate.bugs.PlantedBug;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.check.Checks;
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Model;
@@ -123,7 +123,7 @@ public class NarrowModelsTest {
 
     private static void assertFound(String id, Class<?> type, String method, String bug, String field) {
         Model model = Repository.model(id);
-        SpecSteps steps = StepEngine.steps(model, Repository.CATALOG.library(), SpecSteps.Kind.PROTOCOL);
+        SpecSteps steps = new ModelChecker(model, Repository.CATALOG.library()).steps(SpecSteps.Kind.PROTOCOL);
         assertTrue(StepChecker.of(model).conforms(steps));
         PlantedBug planted = PlantedBug.of(
                 type,

@@ -4,7 +4,7 @@ import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.TlcMaker;
 import dev.quorate.checker.isolated.TlcValues;
-import dev.quorate.checker.isolated.engine.Definitions;
+import tlc2.corrections.Definitions;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModuleFiles;

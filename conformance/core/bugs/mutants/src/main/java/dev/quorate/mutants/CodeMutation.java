@@ -2,7 +2,7 @@ package dev.quorate.mutants;
 
 import dev.quorate.bugs.PlantedBug;
 import dev.quorate.checker.check.ParallelTasks;
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
@@ -113,7 +113,7 @@ final class CodeMutation {
     }
 
     private SpecSteps steps(Model model) {
-        SpecSteps steps = StepEngine.steps(model, catalog.library(), SpecSteps.Kind.PROTOCOL);
+        SpecSteps steps = new ModelChecker(model, catalog.library()).steps(SpecSteps.Kind.PROTOCOL);
         if (!new StepChecker(StepChecker.codeOf(model), new Renaming(List.of())).conforms(steps)) {
             throw new IllegalStateException(
                     model + ": the unchanged code does not conform; run quorate conform " + model);

@@ -1,7 +1,9 @@
 package dev.quorate.mutants;
 
 import dev.quorate.checker.check.ParallelTasks;
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
+import dev.quorate.checker.compiler.search.Options;
+import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Folders;
@@ -116,19 +118,20 @@ final class SpecMutation {
                 }
                 Optional<StepChecker> code = code(model);
                 checkUnchanged(model, code);
-                StepEngine.Answer answer = search(at(root, model), code);
-                if (answer.result().isEmpty() && !answer.hasFailed()) {
-                    // A limit of the engine says nothing about the mutant.
+                Search answer = search(at(root, model), code);
+                Verdict verdict = answer.result().verdict();
+                if (verdict == Verdict.INVALID) {
+                    // A limit of the compiler says nothing about the mutant.
                     continue;
-                } else if (answer.hasFailed() || answer.result().get().verdict() == Verdict.VIOLATED) {
+                } else if (verdict == Verdict.ERROR || verdict == Verdict.VIOLATED) {
                     noticed.get(model).incrementAndGet();
                     return Optional.empty();
                 }
-                long distinct = answer.result().get().distinct();
+                long distinct = answer.result().distinct();
                 long expected = states(model);
                 searched += distinct;
                 // A search that was stopped may still find the missing states.
-                isNoticed |= answer.result().get().verdict() == Verdict.VERIFIED
+                isNoticed |= answer.result().verdict() == Verdict.VERIFIED
                         ? distinct != expected
                         : distinct > expected;
                 isNoticed |= answer.steps().stream()
@@ -143,17 +146,10 @@ final class SpecMutation {
         }
     }
 
-    private StepEngine.Answer search(Model model, Optional<StepChecker> code) {
-        return StepEngine.check(new StepEngine.Task(
-                model,
-                catalog.library(),
-                code.map(StepChecker::kind),
-                Optional.empty(),
-                states(model) + ENOUGH,
-                Long.MAX_VALUE,
-                OptionalInt.empty(),
-                StepEngine.Way.MEMOS,
-                line -> {}));
+    private Search search(Model model, Optional<StepChecker> code) {
+        return new ModelChecker(model, catalog.library())
+                .with(Options.DEFAULT.withMostStates(states(model) + ENOUGH))
+                .search(code.map(StepChecker::kind));
     }
 
     /** A model that fails anyway would seem to notice every mutant. */
@@ -165,12 +161,9 @@ final class SpecMutation {
     }
 
     private String problem(Model model, Optional<StepChecker> code) {
-        StepEngine.Answer answer = search(model, code);
-        if (answer.result().isEmpty()) {
-            return "mutants need the engine, which refuses this model: " + answer.refusal();
-        }
-        boolean passes = answer.result().get().verdict() == Verdict.VERIFIED
-                && answer.result().get().distinct() == states(model)
+        Search answer = search(model, code);
+        boolean passes = answer.result().verdict() == Verdict.VERIFIED
+                && answer.result().distinct() == states(model)
                 && answer.steps().stream().allMatch(steps -> code.orElseThrow().conforms(steps));
         return passes ? "" : "it fails even without a mutant; run  quorate verify " + model;
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.quorate.checker.Repository;
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.mutants.Mutation.Survivor;
@@ -70,8 +70,7 @@ class MutationTest {
     @Tag("full")
     @Test
     void theEngineRecordsTheStepsOfRaftsScripts() {
-        assertDoesNotThrow(() -> StepEngine.steps(
-                Repository.model("raft-complete/pairs"), Repository.CATALOG.library(), SpecSteps.Kind.PROTOCOL));
+        assertDoesNotThrow(() -> new ModelChecker(Repository.model("raft-complete/pairs"), Repository.CATALOG.library()).steps(SpecSteps.Kind.PROTOCOL));
     }
 
     /** Nothing is explained here, so this also checks the mutants of the code. */

@@ -4,7 +4,7 @@ import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.isolated.GraphVisitor;
 import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.SpecResolver;
-import dev.quorate.checker.isolated.engine.Definitions;
+import tlc2.corrections.Definitions;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.output.TlcOutput;
 import dev.quorate.checker.tlc.TimeLimit;

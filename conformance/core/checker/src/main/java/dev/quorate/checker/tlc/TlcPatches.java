@@ -333,13 +333,7 @@ public final class TlcPatches {
             before("tlc2/module/Randomization.Random", RANDOMS + "note"),
             before("tlc2/module/TLC.RandomElement(", RANDOMS + "note"),
             result(EVERY_EVALUATION, "tlc2/additions/LogLines.evaluated", "this", "expr", "c", "s0", "control"),
-            // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
-            call(
-                    TOOL + "getNextStatesImpl(",
-                    TOOL + "getNextStates",
-                    "tlc2/tool/impl/EngineMode.getNextStates",
-                    "pred"),
-            before("tlc2/module/TLC.ToString(", "tlc2/tool/impl/EngineMode.checkToString", "v"),
+            // No bug: the time limit. Nearly every long evaluation creates values.
             before(VALUE + "Value.<init>(", "dev/quorate/checker/tlc/TimeLimit.check"),
             // No bugs: these only save time.
             call(
@@ -349,24 +343,11 @@ public final class TlcPatches {
                     "this.nis"),
             before("util/InternTable.put(Ljava/lang/String;", TREES + "note", "str"),
             call(VALUE + "MethodValue.<init>(", "java/lang/invoke/MethodHandle.asSpreader", SAVINGS + "spreader", "md"),
-            call(VALUE + "MethodValue.apply([", "java/lang/Throwable.getMessage", SAVINGS + "message"),
             body(VALUE + "FcnRcdValue.select(Ltlc2", FUNCTIONS + "select", "this", "arg"),
             body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
             body("util/TLAFlightRecorder.progress(", SAVINGS + "unrecordedProgress"),
             // No bug: the check of a log does not list the values of a quantifier.
-            call(TOOL + "getActionsAppl(", TOOL + "contexts", "tlc2/tool/impl/ActionSplitting.contexts"),
-            // No bugs: this class would not notice the engine's hidden values.
-            result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),
-            result(VALUE + "ModelValue.compareTo(", "tlc2/value/impl/Hidden.compareToModelValue", "this", "obj"),
-            // No bugs: the engine follows its hidden values, and can do more with them than TLC.
-            result(EVERY_EVALUATION, "tlc2/value/impl/HiddenValue.evaluated", "expr", "c"),
-            call(
-                    VALUE + "MethodValue.apply([",
-                    "java/lang/invoke/MethodHandle.invoke",
-                    "tlc2/value/impl/HiddenValue.call",
-                    "this.md"),
-            instanceOf(TOOL + "evalApplImpl(", VALUE + "FcnRcdValue", "tlc2/value/impl/HiddenFunction.isTable"),
-            call(TOOL + "evalApplImpl(", LAMBDA + ".toFcnRcd", "tlc2/value/impl/HiddenFunction.tabulate"));
+            call(TOOL + "getActionsAppl(", TOOL + "contexts", "tlc2/tool/impl/ActionSplitting.contexts"));
 
     private static final Map<String, List<Patch>> BY_CLASS = ALL.stream().collect(Collectors.groupingBy(Patch::type));
     private static final Map<String, byte[]> PATCHED = new ConcurrentHashMap<>();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
@@ -36,9 +36,7 @@ public class BundledTlcTest {
     class InTheEngine extends Bugs {
         @Override
         TlcResult check(Model model) {
-            StepEngine.Answer answer = StepEngine.check(
-                    new StepEngine.Task(model, List.of(folder, CASES), Optional.empty(), Optional.empty(), line -> {}));
-            return answer.result().orElseGet(() -> TlcResult.invalid(answer.refusal()));
+            return new ModelChecker(model, List.of(folder, CASES)).check();
         }
 
         /** The engine finds the violation before it evaluates the temporal property. */
@@ -57,7 +55,6 @@ public class BundledTlcTest {
             return run(model, TlcOptions.DEFAULT.withWorkers(4));
         }
 
-        /** The engine leaves a model that prints to TLC. */
         @Test
         void printingAFunctionLeavesItAlone726() throws IOException {
             assertFacts("TRUE = LET f == (2 :> x) @@ (1 :> 7) IN PrintT(f) /\\ f[1] = 7");

@@ -1,6 +1,7 @@
 package dev.quorate.suite.cli;
 
-import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.compiler.search.ModelChecker;
+import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
@@ -37,11 +38,8 @@ final class DemoCommand implements Callable<Integer> {
 
         console.line("1. Check that Raft's spec is right, and that the Java code does what the spec says.");
         console.line("");
-        StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
-                model, catalog.library(), Optional.of(SpecSteps.Kind.PROTOCOL), Optional.empty(), line -> {}));
-        Optional<ConformanceReport> passed = answer.result()
-                .filter(result -> result.verdict() == Verdict.VERIFIED)
-                .flatMap(verified -> answer.steps())
+        Search answer = new ModelChecker(model, catalog.library()).search(Optional.of(SpecSteps.Kind.PROTOCOL));
+        Optional<ConformanceReport> passed = answer.steps()
                 .map(StepChecker.of(model)::check)
                 .filter(ConformanceReport::conforms);
         if (passed.isEmpty()) {
@@ -51,7 +49,7 @@ final class DemoCommand implements Callable<Integer> {
         SpecSteps spec = answer.steps().orElseThrow();
         console.line(
                 "   specs/raft/Raft.tla   %,d states of a cluster of three, and no violation",
-                answer.result().orElseThrow().distinct());
+                answer.result().distinct());
         console.line("   Raft.java             takes each of %,d local steps as the spec does", steps(passed.get()));
 
         console.line("");
@@ -72,7 +70,7 @@ final class DemoCommand implements Callable<Integer> {
             console.line("   The bug was not found. That is a bug in Quorate; please report it.");
             return 1;
         }
-        List<String> story = BugStory.steps(model, StepEngine.paths(model, catalog.library()), found.get());
+        List<String> story = BugStory.steps(model, answer.paths(), found.get());
         found.get().failure().lines().forEach(line -> console.line("   %s", line));
 
         console.line("");

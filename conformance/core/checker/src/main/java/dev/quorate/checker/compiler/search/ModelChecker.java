@@ -69,6 +69,16 @@ public record ModelChecker(Model model, List<Path> library, TlcOptions tlc, Opti
         return new Search(result, run.steps(), this::pathsTo);
     }
 
+    /**
+     * The local steps of a model.
+     *
+     * @throws BadInputException if it is not verified
+     */
+    public SpecSteps steps(SpecSteps.Kind kind) {
+        Search search = search(Optional.of(kind));
+        return search.steps().orElseThrow(() -> new BadInputException(model + ": " + search.result().message()));
+    }
+
     /** Searches again, until it has reached the places. */
     private List<List<Map<String, Value>>> pathsTo(List<Place> places) {
         long last = places.stream().mapToLong(Place::state).max().orElse(0);

@@ -1,4 +1,4 @@
-package dev.quorate.checker.isolated.engine;
+package tlc2.corrections;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -41,26 +41,10 @@ import tlc2.value.impl.MethodValue;
 
 /** Follows the definitions that expressions use, also through instances and the overrides of the configuration. */
 public final class Definitions {
-    /** TLC's Java code that notices hidden values. */
-    private static final Set<String> TRANSPARENT = Set.of(
-            "tlc2.module.Bags",
-            "tlc2.module.Naturals",
-            "tlc2.module.Integers",
-            "tlc2.module.Sequences",
-            "tlc2.module.FiniteSets",
-            "tlc2.module.Strings",
-            "tlc2.module.TLC",
-            "tlc2.additions.CollectionOperators",
-            "tlc2.additions.GraphOperators",
-            "tlc2.additions.NumberOperators");
-
-    /** The operators among them whose value depends on more than their arguments. */
-    private static final Set<String> IMPURE = Set.of("TLCGet", "TLCSet", "RandomElement", "JavaTime");
-
     private Definitions() {}
 
     /** The expressions that a search evaluates, but for the initial predicate. */
-    static List<SemanticNode> ofSteps(Tool tool) {
+    private static List<SemanticNode> ofSteps(Tool tool) {
         List<SemanticNode> roots = new ArrayList<>();
         Stream.of(
                         tool.getActions(),
@@ -80,13 +64,6 @@ public final class Definitions {
                 .filter(Objects::nonNull)
                 .forEach(roots::add);
         return roots;
-    }
-
-    /** Refuses a model that uses Java code which the engine does not know to be a pure function. */
-    static void refuseWhatIsNotPure(Tool tool) {
-        refuseOthers(tool, ofSteps(tool), Definitions::isPure);
-        // The initial states are evaluated only once, so they may be random.
-        refuseOthers(tool, ofStart(tool), method -> isPure(method) || isRandom(method));
     }
 
     private static List<SemanticNode> ofStart(Tool tool) {
@@ -121,22 +98,6 @@ public final class Definitions {
         return IntStream.range(0, section.size())
                 .mapToObj(i -> section.elementAt(i).toString())
                 .toList();
-    }
-
-    private static void refuseOthers(Tool tool, List<SemanticNode> expressions, Predicate<Method> isAllowed) {
-        for (SymbolNode symbol : usedBy(tool, expressions)) {
-            Object meaning = tool.lookup(symbol, Context.Empty, false);
-            if (meaning instanceof EvaluatingValue
-                    || (meaning instanceof MethodValue java && !isAllowed.test(methodOf(java)))) {
-                throw new EngineRefusal("it uses " + symbol.getName() + ", which is written in Java");
-            } else if (symbol.getName().equals("\\cdot")) {
-                throw new EngineRefusal("it composes actions");
-            }
-        }
-    }
-
-    private static boolean isPure(Method method) {
-        return TRANSPARENT.contains(method.getDeclaringClass().getName()) && !IMPURE.contains(method.getName());
     }
 
     /** Whether some expressions draw random values, directly or not. */
@@ -230,7 +191,7 @@ public final class Definitions {
     }
 
     /** The same, but for the skipped parts and all that only they use. */
-    static void visit(
+    private static void visit(
             Tool tool,
             List<? extends SemanticNode> expressions,
             Predicate<SemanticNode> isSkipped,
