@@ -141,7 +141,7 @@ record Actions(Translator translator, Where where, State target) {
     }
 
     private Action choice(Term condition, Meaning then, Supplier<Action> otherwise, Place place) {
-        if (condition.is(Values.TRUE) || condition.is(Values.FALSE)) {
+        if (!translator.keepsAllArms && (condition.is(Values.TRUE) || condition.is(Values.FALSE))) {
             return condition.is(Values.TRUE) ? of(then) : otherwise.get();
         }
         return new Action.If(condition, of(then), otherwise.get(), place);

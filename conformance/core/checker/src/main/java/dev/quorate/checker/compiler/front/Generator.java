@@ -187,7 +187,7 @@ final class Generator {
     }
 
     /** An action that assigns nothing new, as a formula. */
-    private Term test(Action action, Assigned before) {
+    Term test(Action action, Assigned before) {
         boolean isStrict = variables != null && !before.perhaps().containsAll(variables);
         List<Term> parts = new ArrayList<>();
         action.parts().forEach(part -> parts.add(test(part, before)));

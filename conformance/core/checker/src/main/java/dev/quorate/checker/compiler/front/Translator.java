@@ -45,6 +45,9 @@ final class Translator {
     /** The number of expressions that were translated. */
     int work;
 
+    /** Whether an action keeps the arm of an IF that a constant condition rules out. */
+    boolean keepsAllArms;
+
     private int depth;
 
     Translator(Modules modules, Bindings bindings, Values values, Surroundings surroundings, Map<String, Host> extensions) {
