@@ -202,6 +202,7 @@ final class Coverage {
                 actions,
                 List.copyOf(moves.notPassed().values()),
                 notTriedEverywhere,
+                moves.sampled(),
                 setting.code().byParts());
     }
 

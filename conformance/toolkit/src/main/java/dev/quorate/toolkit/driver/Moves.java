@@ -37,7 +37,7 @@ final class Moves {
     private final Set<State> inside = new LinkedHashSet<>();
     private final Map<State, Set<Event>> disabled = new HashMap<>();
 
-    /** The events that TLC gets to in some state, whether it then finds them enabled or not. */
+    /** The events that the spec gets to in some state, whether it then enables them or not. */
     private final Set<Event> reached = new HashSet<>();
 
     /** Events from other arms of an IF that were left out in some state, because the code might act on them. */
@@ -387,6 +387,11 @@ final class Moves {
         }
         seen.keySet().removeAll(wanted.keySet());
         return seen.keySet();
+    }
+
+    /** The actions that were not tried with all values of a large set where they are disabled. */
+    Set<String> sampled() {
+        return graph.sampled();
     }
 
     private Stream<Event> possible(State state) {

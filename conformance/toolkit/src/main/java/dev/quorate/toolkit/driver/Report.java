@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
  * @param notPassed the actions whose method does not take a choice, each with the method that would
  * @param notTriedEverywhere the actions for which some state does not offer every combination of arguments, as in
  *     {@code \E m \in msgs}. They were not tried with the missing ones
+ * @param sampled the actions that take a value from a very large set. Where they are disabled, they were tried with only
+ *     its first values
  * @param byParts the actions that have no method, and that the methods of their parts carried out
  */
 public record Report(
@@ -41,6 +43,7 @@ public record Report(
         Map<String, Calls> actions,
         List<String> notPassed,
         Set<String> notTriedEverywhere,
+        Set<String> sampled,
         Set<String> byParts) {
     private static final int MOST = 3;
 
@@ -76,6 +79,7 @@ public record Report(
         }
         line(text, "no method, but its parts have", String.join(", ", byParts));
         line(text, "tried only with the arguments that each state offers", String.join(", ", notTriedEverywhere));
+        line(text, "where disabled, tried with only the first values of a large set", String.join(", ", sampled));
         line(text, "not compared", String.join(", ", notCompared));
         notPassed.forEach(choice -> line(text, "not tested", choice));
         notTaken.stream()

@@ -382,46 +382,45 @@ public final class Spec {
         requireAsmFor(usesThreads ? Runtime.version().feature() : OUR_RELEASE);
         long began = System.nanoTime();
         SpecFiles files = SpecFiles.find(file, model, library);
-        try (SpecGraph graph = SpecGraph.open(
-                files.module(), files.configuration(), Project.libraryInThisJvm(files.module(), library))) {
-            List<State> initial = graph.initial();
-            if (initial.isEmpty()) {
-                throw new BadInputException(file.getFileName() + " has no initial state");
-            }
-            Start start = code.apply(graph);
-            Implementation implementation =
-                    new Implementation(file.getFileName().toString(), start.type(), initial.get(0));
-            if (isRefinement && usesThreads) {
-                refuseHiddenVariables(implementation);
-            }
-            Results expected =
-                    new Results(graph, implementation, results, name -> files.refuseIfOnlyNearby(name, file, library));
-            Moves moves = new Moves(graph, implementation, expected, leftOut);
-            Run.Setting setting =
-                    new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
-            Coverage coverage = new Coverage(setting);
-            Report report = compare(setting, coverage, began);
-            if (isRefinement) {
-                refuseIdle(setting, coverage.neverDone(leftOut), report);
-            }
-            if (report.steps() + report.refused() == 0) {
-                throw new BadInputException(
-                        "no method was called, because the model has no steps; look at the constants in "
-                                + files.configuration().getFileName());
-            }
-            String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
-            // These come last, because a failure tells more.
-            if (!isRandom && moves.admitKeptOut()) {
-                coverage = new Coverage(setting);
-                report = compare(setting, coverage, began);
-            }
-            moves.results().refuseUnexplained();
-            if (!isRefinement) {
-                refuseOwnChoices(moves);
-            }
-            System.out.println(report + coverage.unfinished() + threads);
-            return report;
+        SpecGraph graph = SpecGraph.open(
+                files.module(), files.configuration(), Project.libraryInThisJvm(files.module(), library));
+        List<State> initial = graph.initial();
+        if (initial.isEmpty()) {
+            throw new BadInputException(file.getFileName() + " has no initial state");
         }
+        Start start = code.apply(graph);
+        Implementation implementation =
+                new Implementation(file.getFileName().toString(), start.type(), initial.get(0));
+        if (isRefinement && usesThreads) {
+            refuseHiddenVariables(implementation);
+        }
+        Results expected =
+                new Results(graph, implementation, results, name -> files.refuseIfOnlyNearby(name, file, library));
+        Moves moves = new Moves(graph, implementation, expected, leftOut);
+        Run.Setting setting =
+                new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
+        Coverage coverage = new Coverage(setting);
+        Report report = compare(setting, coverage, began);
+        if (isRefinement) {
+            refuseIdle(setting, coverage.neverDone(leftOut), report);
+        }
+        if (report.steps() + report.refused() == 0) {
+            throw new BadInputException(
+                    "no method was called, because the model has no steps; look at the constants in "
+                            + files.configuration().getFileName());
+        }
+        String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
+        // These come last, because a failure tells more.
+        if (!isRandom && moves.admitKeptOut()) {
+            coverage = new Coverage(setting);
+            report = compare(setting, coverage, began);
+        }
+        moves.results().refuseUnexplained();
+        if (!isRefinement) {
+            refuseOwnChoices(moves);
+        }
+        System.out.println(report + coverage.unfinished() + threads);
+        return report;
     }
 
     /** Only a state that shows everything tells a refused call from a lost update. */

@@ -313,6 +313,26 @@ class GuardsTest {
         Report report = spec(folder, TILL + coins + definitions.replace("Sum(c)", "c > 0 /\\ Sum(c)") + "\n")
                 .isFollowedBy(Till::new);
         assertEquals(Set.of("Add"), report.notTriedEverywhere());
+        assertHas("where disabled, tried with only the first values of a large set: Add", report);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Add(c) == Sum(c)\nNext == Shut \\/ (open /\\ \\E c \\in 1..300 : Add(c))",
+                "Add == open /\\ \\E c \\in 1..300 : Sum(c)\nNext == Shut \\/ Add"
+            })
+    void aSetOfAFewHundredValuesIsTriedInFull(String definitions) {
+        class Careless extends Till {
+            @Override
+            void add(int c) {
+                super.add(c);
+                n = c == 300 && !open ? 1 : n;
+            }
+        }
+        Spec spec = spec(folder, TILL + definitions + "\n");
+        assertEquals(Set.of(), spec.isFollowedBy(Till::new).sampled());
+        assertHas("Add(300)", failure(spec, Careless::new));
     }
 
     @Test

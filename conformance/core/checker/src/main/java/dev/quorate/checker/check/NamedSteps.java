@@ -1,7 +1,8 @@
 package dev.quorate.checker.check;
 
+import dev.quorate.checker.compiler.front.Source;
+import dev.quorate.checker.engine.OpenSpec;
 import dev.quorate.checker.engine.SpecGraph;
-import dev.quorate.checker.engine.SpecGraph.State;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.HeapReserve;
@@ -17,11 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /** Finds the action and the arguments of each step of a counterexample, for specs that have no variable for it. */
 final class NamedSteps {
-    /** Naming a step lists all steps of its state, which may be slow. Its limit is the search's time plus this. */
+    /** Naming a step tries those before it, which may be slow. Its limit is the search's time plus this. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private NamedSteps() {}
@@ -34,15 +36,20 @@ final class NamedSteps {
         }
         List<Map<String, Value>> path = new ArrayList<>(trace);
         result.loop().ifPresent(start -> path.add(trace.get(start)));
-        List<String> names = TimeLimit.within(
-                Optional.of(PATIENCE.plus(result.time())),
-                () -> names(path, model, library),
-                () -> new ArrayList<>(List.of("Init")));
+        // What is found before the time is over still counts.
+        Map<Integer, String> found = new ConcurrentHashMap<>(Map.of(0, "Init"));
+        if (path.size() > 1) {
+            TimeLimit.within(
+                    Optional.of(PATIENCE.plus(result.time())),
+                    OpenSpec.STACK_BYTES,
+                    () -> find(path, model, library, found),
+                    () -> false);
+        }
         // TLC's own names may lack the arguments.
         List<String> others = result.details().actions();
-        for (int i = names.size(); i < path.size(); i++) {
-            names.add(i < others.size() ? others.get(i) : Details.UNKNOWN);
-        }
+        List<String> names = IntStream.range(0, path.size())
+                .mapToObj(i -> found.getOrDefault(i, i < others.size() ? others.get(i) : Details.UNKNOWN))
+                .toList();
         return result.withTrace(
                 IntStream.range(0, trace.size())
                         .mapToObj(i -> with(names.get(i), trace.get(i)))
@@ -50,41 +57,24 @@ final class NamedSteps {
                 names);
     }
 
-    /** The name of the step to each state, as far as the bundled TLC can follow the path. */
-    private static List<String> names(List<Map<String, Value>> path, Model model, List<Path> library) {
-        List<String> names = new ArrayList<>(List.of("Init"));
-        if (path.size() == 1) {
-            return names;
-        }
+    /** Notes the name of the step to each state, by its index. Returns whether it has come to the end of the path. */
+    private static boolean find(
+            List<Map<String, Value>> path, Model model, List<Path> library, Map<Integer, String> names) {
         try {
-            return HeapReserve.givingWay(() -> follow(path, model, library, names));
-        } catch (BadInputException | IllegalArgumentException | OutOfMemoryError e) {
-            // The spec needs a newer TLC, or has an error, too many steps, or a value that we cannot read.
-            // The trace is still right.
-            return names;
-        }
-    }
-
-    private static List<String> follow(
-            List<Map<String, Value>> path, Model model, List<Path> library, List<String> names) {
-        try (SpecGraph graph = SpecGraph.open(model.module(), model.file(), library)) {
-            Optional<State> at = graph.initial().stream()
-                    .filter(state -> state.values().equals(path.get(0)))
-                    .findFirst();
-            while (at.isPresent() && names.size() < path.size()) {
-                Map<String, Value> next = path.get(names.size());
-                Optional<SpecGraph.Step> step = graph.steps(at.get()).stream()
-                        .filter(each -> each.to().values().equals(next))
-                        .findFirst();
-                if (step.isEmpty() && at.get().values().equals(next)) {
-                    names.add("stuttering");
-                } else {
-                    step.ifPresent(each -> names.add(each.call().toString()));
-                    at = step.map(SpecGraph.Step::to);
+            return HeapReserve.givingWay(() -> {
+                SpecGraph graph = new SpecGraph(new OpenSpec(new Source(model, library), Map.of()));
+                for (int i = 1; i < path.size(); i++) {
+                    Optional<SpecGraph.Call> call = graph.callBetween(path.get(i - 1), path.get(i), i);
+                    if (call.isPresent() || path.get(i - 1).equals(path.get(i))) {
+                        names.put(i, call.map(SpecGraph.Call::toString).orElse("stuttering"));
+                    }
                 }
-            }
+                return true;
+            });
+        } catch (BadInputException | OutOfMemoryError e) {
+            // The spec needs an official TLC, or has an error or too many steps. The trace is still right.
+            return false;
         }
-        return names;
     }
 
     private static Map<String, Value> with(String step, Map<String, Value> state) {
