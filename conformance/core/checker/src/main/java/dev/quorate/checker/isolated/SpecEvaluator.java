@@ -225,23 +225,6 @@ public final class SpecEvaluator {
                 .orElse(null);
     }
 
-    /** The actions of the spec, by their names. */
-    public SpecActions actions() {
-        return new SpecActions(tool);
-    }
-
-    /**
-     * The choices that actions make in a state.
-     *
-     * @param to the state that the choices must lead to; empty for all choices, including the disabled ones
-     */
-    public SpecChoices choices(GraphState from, Optional<GraphState> to) {
-        return new SpecChoices(
-                tool,
-                (TLCState) from.state(),
-                to.map(state -> (TLCState) state.state()).orElse(TLCState.Empty));
-    }
-
     /** All initial states. */
     public List<GraphState> initialStates() {
         return GraphState.all(tool.getInitStates(), "the initial predicate");
