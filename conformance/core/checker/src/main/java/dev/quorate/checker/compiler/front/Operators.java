@@ -119,7 +119,7 @@ final class Operators {
     private static Term library(Use use) {
         Host extension = use.translator().extensions.get(use.form().name);
         if (extension != null) {
-            return use.host(extension, Slot.FOREIGN);
+            return extension instanceof Host.Pure ? use.host(extension) : use.host(extension, Slot.FOREIGN);
         }
         return use.form().name.contains("!") ? Published.translate(use) : TlcOperators.translate(use);
     }

@@ -55,7 +55,8 @@ public final class Translation {
     private final List<Formula> fairness = new ArrayList<>();
     private int[] shown;
 
-    private record Conjunct(int check, Term formula) {}
+    /** @param check its number, counted from 1 */
+    public record Conjunct(int check, Term formula) {}
 
     /**
      * Translates a model.
@@ -169,6 +170,11 @@ public final class Translation {
     /** The check with a number that a root has given. */
     public Check check(int value) {
         return checks.get((value >> 1) - 1);
+    }
+
+    /** The formulas of a root that checks something, for those who need more than the first violation. */
+    public List<Conjunct> conjuncts(Root root) {
+        return conjuncts.getOrDefault(root, List.of());
     }
 
     /** The variables that tell states apart; none if the root {@link Root#VIEW} does. */
