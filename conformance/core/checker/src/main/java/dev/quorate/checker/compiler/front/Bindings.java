@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * replace the body, and so also its copies in all instances.
  */
 final class Bindings {
+    private static final List<String> BUILTIN_CONSTANTS = List.of("STRING", "BOOLEAN", "TRUE", "FALSE");
+
     private final Modules modules;
     private final Configuration configuration;
     private final IdentityHashMap<Object, Binding> bindings = new IdentityHashMap<>();
@@ -81,7 +83,7 @@ final class Bindings {
     static int arity(Symbol symbol) {
         return symbol instanceof Definition definition
                 ? definition.parameters().size()
-                : ((Symbol.Name) symbol).arity();
+                : symbol instanceof Symbol.Name name ? name.arity() : 0;
     }
 
     private void addNative(String operator, String name) {
@@ -114,6 +116,7 @@ final class Bindings {
                 .orElseThrow(() -> configuration.error(name + " is replaced, but is not defined in "
                         + replacement.module().orElse(modules.root())));
         Symbol other = find(replacement.other())
+                .or(() -> Optional.of(replacement.other()).filter(BUILTIN_CONSTANTS::contains).map(Symbol.Builtin::new))
                 .orElseThrow(() -> configuration.error(
                         name + " is replaced by " + replacement.other() + ", which is not defined"));
         if (arity(symbol) != arity(other)) {
