@@ -5,11 +5,11 @@
 (* result: the new state of the node, and the messages that the node sent. *)
 (* The module works for any protocol, and all trace specs extend it.       *)
 (*                                                                         *)
-(* TLC evaluates the operators in Java, in the class                       *)
-(* dev.quorate.checker.isolated.TraceOperators, which reads the log. The   *)
-(* definitions here only say what the operators mean. TLC cannot evaluate  *)
-(* most of them as they are written. So without a log, TLC fails, and does *)
-(* not report that an empty log is a behaviour.                            *)
+(* Quorate evaluates the operators in Java, in the class                   *)
+(* dev.quorate.harness.validation.TraceOperators, which reads the log. The *)
+(* definitions here only say what the operators mean. Most of them cannot  *)
+(* be evaluated as they are written. So without a log, a check fails, and  *)
+(* does not report that an empty log is a behaviour.                       *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -75,10 +75,10 @@ InFlightInOrder(line, network) ==
             ELSE sequence]
 
 \* The greatest element of a set of numbers. This definition takes quadratic time, too much for a
-\* long log. In Java, the operator takes constant time, because TLC keeps sets sorted.
+\* long log. In Java, the operator takes constant time, because sets are kept sorted.
 LogLast(S) == CHOOSE i \in S : \A j \in S : j <= i
 
-\* Equality. The Java operator skips the parts that both values share. If two states differ by one
-\* step, this is almost everything.
+\* Equality. The Java operator can compare any two values, so a value of another type in a log is a
+\* difference, and not an error.
 Same(one, other) == one = other
 =============================================================================

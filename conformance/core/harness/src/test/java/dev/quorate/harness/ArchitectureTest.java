@@ -21,12 +21,7 @@ class ArchitectureTest {
     static final ArchRule NOTHING_USES_TLC =
             noClasses().should().dependOnClassesThat().resideInAnyPackage("tlc2..", "tla2sany..", "util..");
 
-    /** Any other class would get the JVM's own TLC, without our corrections. */
     @ArchTest
-    static final ArchRule ONLY_ISOLATED_CLASSES_USE_ISOLATED_ONES = noClasses()
-            .that()
-            .resideOutsideOfPackage("..isolated..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("..isolated..");
+    static final ArchRule NOTHING_USES_ISOLATED_CLASSES =
+            noClasses().should().dependOnClassesThat().resideInAPackage("..isolated..");
 }

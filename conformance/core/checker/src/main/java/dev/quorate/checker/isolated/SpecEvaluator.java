@@ -159,11 +159,6 @@ public final class SpecEvaluator {
         return tool;
     }
 
-    /** The text of the spec. */
-    public SpecText text() {
-        return new SpecText(tool.getRootModule());
-    }
-
     /** The parser's tree of the root module. The configuration has not changed it. */
     public ModuleNode root() {
         return tool.getRootModule();
@@ -254,22 +249,6 @@ public final class SpecEvaluator {
             successors.addAll(GraphState.all(tool.getNextStates(action, (TLCState) state.state()), "an action"));
         }
         return successors;
-    }
-
-    /** The names of the model's invariants and properties of steps that a step violates. */
-    public List<String> violated(GraphState from, GraphState to) {
-        List<String> names = new ArrayList<>();
-        for (int i = 0; i < tool.getInvariants().length; i++) {
-            if (!tool.isValid(tool.getInvariants()[i], (TLCState) to.state())) {
-                names.add(tool.getInvNames()[i]);
-            }
-        }
-        for (int i = 0; i < tool.getImpliedActions().length; i++) {
-            if (!tool.isValid(tool.getImpliedActions()[i], (TLCState) from.state(), (TLCState) to.state())) {
-                names.add(tool.getImpliedActNames()[i]);
-            }
-        }
-        return names;
     }
 
     /** Whether the model's action constraints allow a step. */

@@ -70,81 +70,6 @@ public final class TlcMaker {
     }
 
     /**
-     * A copy of a record in which one field has a new value.
-     *
-     * @throws IllegalArgumentException if it is not a record with this field
-     */
-    public static Object with(Object record, String field, Object value) {
-        if (record instanceof RecordValue rec) {
-            for (int i = 0; i < rec.names.length; i++) {
-                if (rec.names[i].toString().equals(field)) {
-                    tlc2.value.impl.Value[] values = rec.values.clone();
-                    values[i] = (tlc2.value.impl.Value) value;
-                    return new RecordValue(rec.names, values, true);
-                }
-            }
-        }
-        throw new IllegalArgumentException("expected a record with a field " + field + ", found " + record);
-    }
-
-    /**
-     * A sequence that keeps the first {@code keep} elements of another one and appends new ones.
-     *
-     * @throws IllegalArgumentException if it is not a sequence with that many elements
-     */
-    public static Object extended(Object sequence, int keep, List<Value> append) {
-        if (!(sequence instanceof TupleValue tuple) || tuple.elems.length < keep) {
-            throw new IllegalArgumentException(
-                    "expected a sequence of at least " + keep + " elements, found " + sequence);
-        }
-        tlc2.value.impl.Value[] elements = Arrays.copyOf(tuple.elems, keep + append.size());
-        for (int i = 0; i < append.size(); i++) {
-            elements[keep + i] = make(append.get(i));
-        }
-        return new TupleValue(elements);
-    }
-
-    /** A function with the same domain and new results, in the order of {@link TlcValues#keys}. */
-    public static Object withResults(Object function, Object[] results) {
-        if (results.length == 0) {
-            return function;
-        }
-        return new FcnRcdValue(
-                ((FcnRcdValue) function).domain,
-                Arrays.copyOf(results, results.length, tlc2.value.impl.Value[].class),
-                true);
-    }
-
-    /** A copy of a set, without some elements and with others added. */
-    public static Object changed(Object set, List<Object> without, List<Object> with) {
-        List<tlc2.value.impl.Value> elements = new ArrayList<>();
-        for (Object element : TlcValues.elements(set)) {
-            if (without.stream().noneMatch(gone -> same(gone, element))) {
-                elements.add((tlc2.value.impl.Value) element);
-            }
-        }
-        for (Object added : with) {
-            // Binary search, in the order in which TLC keeps the elements of a set.
-            int low = 0;
-            int high = elements.size();
-            int order = 1;
-            while (low < high && order != 0) {
-                int middle = (low + high) >>> 1;
-                order = elements.get(middle).compareTo(added);
-                if (order < 0) {
-                    low = middle + 1;
-                } else if (order > 0) {
-                    high = middle;
-                }
-            }
-            if (order != 0) {
-                elements.add(low, (tlc2.value.impl.Value) added);
-            }
-        }
-        return new SetEnumValue(elements.toArray(new tlc2.value.impl.Value[0]), true);
-    }
-
-    /**
      * Converts a value so that no part of it is lazy.
      *
      * @param known a value that is already converted; parts that both share are not checked again
@@ -227,42 +152,5 @@ public final class TlcMaker {
             }
         }
         return copy;
-    }
-
-    /** Whether two values are equal in TLA+. Parts that both share are not compared. */
-    @SuppressWarnings("ReferenceEquality")
-    public static boolean same(Object one, Object other) {
-        if (one == other) {
-            return true;
-        } else if (one instanceof IntValue a && other instanceof IntValue b) {
-            return a.val == b.val;
-        } else if (one instanceof StringValue a && other instanceof StringValue b) {
-            return a.val == b.val || a.val.equals(b.val);
-        } else if (one instanceof RecordValue a && other instanceof RecordValue b && Arrays.equals(a.names, b.names)) {
-            return same(a.values, b.values);
-        } else if (one instanceof TupleValue a && other instanceof TupleValue b) {
-            return a.elems.length == b.elems.length && same(a.elems, b.elems);
-        } else if (one instanceof SetEnumValue && other instanceof SetEnumValue) {
-            // Both are in TLC's order.
-            Object[] ones = TlcValues.elements(one);
-            Object[] others = TlcValues.elements(other);
-            return ones.length == others.length && same(ones, others);
-        } else if (one instanceof FcnRcdValue a && other instanceof FcnRcdValue b) {
-            a.normalize();
-            b.normalize();
-            return a.values.length == b.values.length
-                    && same(a.values, b.values)
-                    && same(TlcValues.keys(a), TlcValues.keys(b));
-        }
-        return TlcValues.toValue(one).equals(TlcValues.toValue(other));
-    }
-
-    private static boolean same(Object[] ones, Object[] others) {
-        for (int i = 0; i < ones.length; i++) {
-            if (!same(ones[i], others[i])) {
-                return false;
-            }
-        }
-        return true;
     }
 }

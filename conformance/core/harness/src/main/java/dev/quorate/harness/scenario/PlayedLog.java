@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The steps of a scenario, for TLC to decide whether they are a behaviour of the spec.
+ * The steps of a scenario, to decide whether they are a behaviour of the spec.
  *
  * @param initial the first states of the nodes, in order
  */
@@ -38,7 +38,7 @@ public record PlayedLog<S, E, M>(
     }
 
     /**
-     * Lets TLC check the steps. All of them are one log. Each refused event ends a log of its own, because it is not
+     * Checks the steps. All of them are one log. Each refused event ends a log of its own, because it is not
      * part of the behaviour.
      *
      * @param library the folders of the specs
@@ -94,7 +94,7 @@ public record PlayedLog<S, E, M>(
 
     private List<String> problem(List<Entry<S, E, M>> steps, Validation result) {
         if (result.status() == Status.UNDECIDED) {
-            return List.of("TLC cannot decide about " + binding.spec() + ": " + String.join("; ", result.story()));
+            return List.of("cannot decide about " + binding.spec() + ": " + String.join("; ", result.story()));
         }
         // The first line of the log starts the cluster.
         int wrong = (int) result.explained() - 1;

@@ -296,7 +296,7 @@ final class ScenarioPlayer<S, E, M> {
         transcript.add(step);
     }
 
-    /** Remembers a step for TLC. A property may be violated if this is recorded. */
+    /** Remembers a step for the spec. A property may be violated if this is recorded. */
     private void record(Taken<S, E, M> step) {
         String place = file.name() + ":" + line.number();
         log.add(new PlayedLog.Entry<>(place, step.reaction(), step.refused()));

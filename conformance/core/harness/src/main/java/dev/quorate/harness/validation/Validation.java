@@ -1,10 +1,10 @@
 package dev.quorate.harness.validation;
 
 import dev.quorate.checker.model.BadInputException;
-import dev.quorate.checker.tlc.TlcLoader;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.evaluation.Evaluator;
 import dev.quorate.harness.log.LogReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 /**
  * Whether a log is a behaviour of its spec.
  *
- * @param status OK if the spec explains every line; UNDECIDED if too many states agree with the log, if TLC cannot
- *     evaluate the spec at a line, or if time or memory ran out
+ * @param status OK if the spec explains every line; UNDECIDED if too many states agree with the log, if the spec
+ *     cannot be evaluated at a line, or if time or memory ran out
  * @param files the log
  * @param lines the number of lines in the log, without the header
  * @param explained how many lines from the start, including those with Init, are a behaviour of the spec
@@ -43,16 +43,20 @@ public record Validation(
     /** The reason in a story if the spec allows no such event at all. */
     public static final String DISABLED = "the spec does not enable this event here";
 
-    /** The arguments of {@link #of}, for a copy of TLC. */
-    public record Job(
-            List<Path> files, Map<String, Value> constants, List<Path> library, ValidationProgress progress) {}
+    /** The arguments of {@link #of}. */
+    record Job(
+            List<Path> files,
+            Map<String, Value> constants,
+            List<Path> library,
+            Map<String, String> properties,
+            ValidationProgress progress) {}
 
     /**
      * Validates a log.
      *
      * @param files one file, or one for each process
      * @param library the folders of the specs
-     * @throws BadInputException if the log is invalid or belongs to another spec, or if TLC cannot read the trace spec
+     * @throws BadInputException if the log is invalid or belongs to another spec, or if the trace spec has an error
      */
     public static Validation of(
             String spec, List<Path> files, List<Path> library, TlcOptions options, Consumer<String> progress) {
@@ -74,10 +78,7 @@ public record Validation(
             }
         }
         ValidationProgress run = new ValidationProgress(files, progress);
-        return TlcLoader.run(
-                "dev.quorate.harness.isolated.TracedLog$Check",
-                new Job(files, constants, library, run),
-                options,
-                run::result);
+        Job job = new Job(files, constants, library, options.properties(), run);
+        return Evaluator.within(options.timeout(), () -> LogSearch.search(job), run::result);
     }
 }

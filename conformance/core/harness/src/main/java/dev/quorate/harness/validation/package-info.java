@@ -1,8 +1,7 @@
 /**
  * Checks that a log is a behaviour of its spec.
  *
- * <p>Start at {@link dev.quorate.harness.validation.Validation}. {@link
- * dev.quorate.harness.isolated.LogSearch} follows a log line by line, with the spec's own actions. {@link
- * dev.quorate.harness.isolated.TracedLog} reads the log for it.
+ * <p>Start at {@link dev.quorate.harness.validation.Validation}. {@code LogSearch} follows a log line by line, with the
+ * spec's own actions. {@code TracedLog} reads the log for it.
  */
 package dev.quorate.harness.validation;

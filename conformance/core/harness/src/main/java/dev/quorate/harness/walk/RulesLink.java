@@ -30,7 +30,7 @@ public record RulesLink(Path configuration, List<Path> library) {
         Map<String, Value> constants = new HashMap<>(trace.header().constants());
         constants.put("Length", Value.of(trace.states().size()));
         String text = ModelFile.withValues(TextFile.read(configuration), constants);
-        return new WalkSpec.Job(configuration.getFileName().toString().replace(".cfg", ""), text, library, trace)
-                .runIn("LinkCheck");
+        String module = configuration.getFileName().toString().replace(".cfg", "");
+        return WalkSpec.answer(module, configuration, text, library, spec -> LinkCheck.follow(spec, trace));
     }
 }

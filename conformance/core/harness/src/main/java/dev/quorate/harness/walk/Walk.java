@@ -34,8 +34,8 @@ public final class Walk<S, E, M> {
     /** The name of the violation if the code throws an exception, or a property cannot be evaluated in its state. */
     public static final String NO_EXCEPTION = "NoException";
 
-    private static final int STEPS_FOR_TLC = 600;
-    private static final int COMMANDS_FOR_TLC = 16;
+    private static final int STEPS_FOR_SPEC = 600;
+    private static final int COMMANDS_FOR_SPEC = 16;
 
     private final Map<String, Value> constants;
     private final WalkRules<S, E, M> rules;
@@ -160,11 +160,11 @@ public final class Walk<S, E, M> {
                 : choice.event().getClass();
     }
 
-    /** The first steps, for TLC. Some of Zab's properties take it time in the fourth power of the number of commands. */
+    /** The first steps, for the spec. Some of Zab's properties take time in the fourth power of the number of commands. */
     public Walk<S, E, M> beginning() {
         Walk<S, E, M> first = new Walk<>(binding(), constants);
         for (int i = 0;
-                i < Math.min(choices.size(), STEPS_FOR_TLC) && first.commands().size() < COMMANDS_FOR_TLC;
+                i < Math.min(choices.size(), STEPS_FOR_SPEC) && first.commands().size() < COMMANDS_FOR_SPEC;
                 i++) {
             first.take(choices.get(i));
         }

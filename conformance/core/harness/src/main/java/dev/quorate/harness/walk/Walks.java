@@ -52,20 +52,20 @@ public record Walks(Binding<?, ?, ?> binding, long seed, OptionalInt nodes, long
                 .when("step %,d of run %,d; %,d steps are enough"
                         .formatted(
                                 walk.choices().size(), number, shrunk.choices().size()));
-        spec.ifPresent(tlc -> failure.because(opinion(tlc.follow(shrunk))));
+        spec.ifPresent(own -> failure.because(opinion(own.follow(shrunk))));
         return save(failure, number, shrunk, output);
     }
 
     private static List<String> opinion(WalkSpec.Answer answer) {
         if (!answer.violated().isEmpty()) {
-            return List.of(
-                    "the spec has the same fault: TLC finds " + String.join(", ", answer.violated()) + " violated");
+            return List.of("the spec has the same fault: it violates " + String.join(", ", answer.violated()));
         }
         return answer.problem()
-                .map(problem -> Stream.concat(Stream.of("TLC cannot follow these steps:"), problem.lines().stream())
+                .map(problem -> Stream.concat(
+                                Stream.of("the spec cannot follow these steps:"), problem.lines().stream())
                         .toList())
                 .orElse(List.of(
-                        "only the Java code fails: TLC finds no violation in the steps that the code completes"));
+                        "only the Java code fails: the spec has no violation in the steps that the code completes"));
     }
 
     /** Saves a walk as a scenario, and adds to its failure how to repeat and to play it. */

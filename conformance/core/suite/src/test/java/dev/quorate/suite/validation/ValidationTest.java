@@ -94,7 +94,6 @@ class ValidationTest {
         assertEquals(501, validation.explained());
     }
 
-    /** TLC must forget the names of each spec before it reads the next one. In this order, it would fail otherwise. */
     @Test
     void aWrongLogAmongSeveralIsFound() throws IOException {
         Path right = RandomWalk.write(folder.resolve("right.ndjson"), 7, 300, 100);
@@ -163,7 +162,7 @@ class ValidationTest {
 
     /** The log is right, and the mistake is in the spec. */
     @Test
-    void aLineAtWhichTlcCannotEvaluateTheSpecIsUndecided() throws IOException {
+    void aLineAtWhichTheSpecHasAnErrorIsUndecided() throws IOException {
         String spec = Files.readString(Repository.ROOT.resolve("specs/replication/Abd.tla"));
         Files.writeString(folder.resolve("Abd.tla"), spec.replace("Asks(n, nodes[n]) # {}", "nodes[n].missing"));
         List<Path> library =
@@ -174,11 +173,12 @@ class ValidationTest {
 
         String story = String.join("\n", validation.story());
         assertEquals(Status.UNDECIDED, validation.status(), story);
-        assertTrue(story.contains("TLC cannot evaluate the spec") && story.contains("missing"), story);
+        assertTrue(story.contains("cannot evaluate the spec") && story.contains("missing"), story);
+        assertTrue(story.contains("Abd.tla:") && story.contains("nodes[n].missing"), story);
     }
 
     @Test
-    void aTraceSpecThatTlcCannotEvaluateIsReported() throws IOException {
+    void aTraceSpecWithAnErrorIsReported() throws IOException {
         Path log = RandomWalk.write(folder.resolve("a.ndjson"), 42, 50, 100);
         Files.writeString(folder.resolve("TraceRaft.tla"), "---- MODULE TraceRaft ----\nTraceInit == Missing\n====\n");
         Files.writeString(folder.resolve("TraceRaft.cfg"), "INIT TraceInit\n");
@@ -188,7 +188,7 @@ class ValidationTest {
                         () -> Validation.of("raft", List.of(log), List.of(folder), TlcOptions.DEFAULT, text -> {}))
                 .getMessage();
 
-        assertTrue(refusal.startsWith("TLC cannot evaluate the trace spec of raft: "), refusal);
+        assertTrue(refusal.startsWith("cannot evaluate the trace spec of raft: "), refusal);
         assertTrue(refusal.contains("Unknown operator: `Missing'"), refusal);
     }
 

@@ -1,8 +1,7 @@
-package dev.quorate.harness.isolated;
+package dev.quorate.harness.validation;
 
-import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.verdict.Failure;
-import dev.quorate.harness.validation.Validation;
+import dev.quorate.harness.evaluation.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.List;
  * @param outcomes for each outcome that the spec allows, its differences from the log; empty if it does not allow the
  *     event at all
  */
-record Mismatch(TracedLog.Line event, GraphState before, List<List<String>> outcomes) {
+record Mismatch(TracedLog.Line event, State before, List<List<String>> outcomes) {
     /** With several states and outcomes, the closest one is the most likely to be meant. */
     int distance() {
         return outcomes.stream().mapToInt(List::size).min().orElse(Integer.MAX_VALUE);

@@ -1,45 +1,43 @@
-package dev.quorate.harness.isolated;
+package dev.quorate.harness.walk;
 
-import dev.quorate.checker.isolated.GraphState;
-import dev.quorate.checker.isolated.SpecEvaluator;
-import dev.quorate.checker.isolated.TlcMaker;
-import dev.quorate.checker.isolated.TlcValues;
+import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Differences;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.evaluation.Evaluator;
+import dev.quorate.harness.evaluation.SpecError;
+import dev.quorate.harness.evaluation.State;
 import dev.quorate.harness.validation.Validation;
-import dev.quorate.harness.walk.WalkSpec;
 import dev.quorate.harness.walk.WalkSpec.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** The work of {@link WalkSpec#follow}, in a copy of TLC. */
-final class WalkCheck implements Function<WalkSpec.Job, Answer> {
-    @Override
-    public Answer apply(WalkSpec.Job job) {
-        SpecEvaluator spec =
-                GeneratedModule.read("Followed", "EXTENDS " + job.module(), job.configuration(), job.library());
+/** The work of {@link WalkSpec#follow}. */
+final class WalkCheck {
+    private WalkCheck() {}
+
+    static Answer follow(Evaluator spec, Trace trace) {
         if (!spec.assumptionsHold()) {
             return failed(List.of(), Failure.of("the constants of the walk break an ASSUME of the spec"));
         }
-        GraphState now = spec.initialStates().get(0);
-        for (Trace.State logged : job.trace().states()) {
+        Translation model = spec.translate(Translation::new);
+        Evaluator.Relation take = spec.relation("Take", 1);
+        SafetyChecks checks = new SafetyChecks(spec, model);
+        State now = spec.states(model.behaviours().init()).get(0);
+        for (Trace.State logged : trace.states()) {
             Value event = logged.event().orElse(Value.record(Map.of("type", Value.of("Init"))));
             try {
-                List<GraphState> next = logged.event().isEmpty()
-                        ? List.of(now)
-                        : spec.definition("Take").successors(now, List.of(TlcMaker.of(event)));
+                List<State> next = logged.event().isEmpty() ? List.of(now) : take.successors(now, event);
                 if (next.isEmpty()) {
                     return failed(List.of(), Failure.of(Validation.DISABLED).event(event));
                 }
                 // In these specs, an event has only one outcome.
-                GraphState after = spec.settled(now, next.get(0));
-                List<String> differences = differences(after, logged);
+                State after = next.get(0);
+                List<String> differences = differences(spec, after, logged);
                 if (!differences.isEmpty()) {
                     return failed(
                             List.of(),
@@ -47,7 +45,7 @@ final class WalkCheck implements Function<WalkSpec.Job, Answer> {
                                     .event(event)
                                     .differs(differences));
                 }
-                List<String> violated = spec.violated(now, after);
+                List<String> violated = checks.violated(now, after);
                 if (!violated.isEmpty()) {
                     return failed(
                             violated,
@@ -55,27 +53,20 @@ final class WalkCheck implements Function<WalkSpec.Job, Answer> {
                                     .event(event));
                 }
                 now = after;
-            } catch (RuntimeException e) {
-                return new Answer(
-                        Status.UNDECIDED,
-                        List.of(),
-                        Optional.of(Failure.error("TLC cannot evaluate the spec")
-                                .event(event)
-                                .quote(String.valueOf(e.getMessage()))));
+                spec.keepOnly(List.of(now));
+            } catch (SpecError e) {
+                Failure error = Failure.error("cannot evaluate the spec").event(event);
+                return new Answer(Status.UNDECIDED, List.of(), Optional.of(e.describe(error)));
             }
         }
         return new Answer(Status.OK, List.of(), Optional.empty());
     }
 
-    private static List<String> differences(GraphState state, Trace.State logged) {
+    private static List<String> differences(Evaluator spec, State state, Trace.State logged) {
         List<String> differences = new ArrayList<>();
         logged.values()
-                .forEach((name, value) -> differences.addAll(Differences.between(
-                        name,
-                        TlcValues.toValue(new GraphState.Variable(name).of(state)),
-                        value,
-                        "the spec",
-                        "the code")));
+                .forEach((name, value) -> differences.addAll(
+                        Differences.between(name, spec.value(state, name), value, "the spec", "the code")));
         return differences;
     }
 

@@ -1,9 +1,6 @@
-package dev.quorate.harness.isolated;
+package dev.quorate.harness.validation;
 
-import dev.quorate.checker.isolated.GraphState;
-import dev.quorate.checker.isolated.SpecEvaluator;
-import dev.quorate.checker.isolated.TlcValues;
-import dev.quorate.checker.isolated.TraceOperators;
+import dev.quorate.checker.compiler.values.Trees;
 import dev.quorate.checker.value.Differences;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.verdict.Failure;
@@ -12,56 +9,45 @@ import dev.quorate.harness.binding.Channel;
 import dev.quorate.harness.binding.FifoNetwork;
 import dev.quorate.harness.binding.Network;
 import dev.quorate.harness.binding.NetworkValues;
+import dev.quorate.harness.evaluation.Evaluator;
+import dev.quorate.harness.evaluation.SpecError;
+import dev.quorate.harness.evaluation.State;
 import dev.quorate.harness.log.LogLine;
-import dev.quorate.harness.validation.Validation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
- * A log in our own format, together with its trace spec. For each line, TLC computes the successors that the trace spec
- * allows. Its action constraint selects those that agree with the line.
+ * A log in our own format, together with its trace spec. For each line, it computes the successors that the trace spec
+ * allows. The action constraint selects those that agree with the line.
  */
 final class TracedLog implements AutoCloseable {
-    private static final GraphState.Variable NODES = new GraphState.Variable("nodes");
-    private static final GraphState.Variable NETWORK = new GraphState.Variable("network");
-    private static final GraphState.Variable SENT = new GraphState.Variable("sent");
-
     private final LogSurvey survey;
     private final LoggedSteps log;
-    private final SpecEvaluator evaluator;
-    private final List<GraphState> initial;
-
-    /** Validates a log, in a copy of TLC. */
-    static final class Check implements Function<Validation.Job, Validation> {
-        @Override
-        public Validation apply(Validation.Job job) {
-            try {
-                return LogSearch.search(job);
-            } finally {
-                TraceOperators.show(null);
-            }
-        }
-    }
+    private final TraceOperators operators;
+    private final TraceSpec spec;
+    private final Evaluator evaluator;
 
     TracedLog(Validation.Job job) {
         List<Path> files = job.files();
         survey = LogSurvey.of(files, job.progress().listener());
         log = new LoggedSteps(files, survey);
-        TraceOperators.show(log);
-        SpecEvaluator spec =
-                TraceSpec.open(Binding.of(survey.header().spec()).orElseThrow(), job.constants(), job.library());
-        evaluator = spec;
-        initial = spec.initialStates().stream()
-                .map(state -> evaluator.settled(state, state))
-                .toList();
+        operators = new TraceOperators(log);
+        spec = TraceSpec.open(Binding.of(survey.header().spec()).orElseThrow(), operators.hosts(), job);
+        evaluator = spec.evaluator();
+        evaluator.values().heap().addCache(operators::forgetValues);
+        // Reports compare with the initial state, however much later.
+        evaluator.values().heap().pin();
     }
 
-    List<GraphState> start() {
-        return initial;
+    Evaluator evaluator() {
+        return evaluator;
+    }
+
+    List<State> start() {
+        return spec.initial();
     }
 
     Line line(int number) {
@@ -103,21 +89,18 @@ final class TracedLog implements AutoCloseable {
         }
 
         /** The successors that agree with the line. */
-        List<GraphState> fits(GraphState before) {
-            // Changes that cannot be applied are bad input. TLC would turn that into a fault of the spec.
-            log.nodes(number, NODES.of(before));
-            List<GraphState> fits = new ArrayList<>();
+        List<State> fits(State before) {
+            List<State> fits = new ArrayList<>();
             try {
-                for (GraphState after : evaluator.successors(before)) {
-                    if (evaluator.allows(before, after)) {
-                        fits.add(evaluator.settled(before, after));
+                for (State after : spec.next().successors(before)) {
+                    if (spec.logged().holds(before, after)) {
+                        fits.add(after);
                     }
                 }
-            } catch (RuntimeException e) {
-                Failure failure = Failure.error("TLC cannot evaluate the spec for this line of the log");
+            } catch (SpecError e) {
+                Failure failure = Failure.error("cannot evaluate the spec for this line of the log");
                 describe(before, failure);
-                error = Optional.of(
-                        failure.quote(String.valueOf(e.getMessage())).trace(place().toString()));
+                error = Optional.of(e.describe(failure).trace(place().toString()));
             }
             return fits;
         }
@@ -128,41 +111,44 @@ final class TracedLog implements AutoCloseable {
         }
 
         /** For each outcome that the spec allows for this event, its differences from the line. */
-        List<List<String>> differences(GraphState before) {
-            return evaluator.successors(before).stream()
-                    .map(after -> between(before, after))
+        List<List<String>> differences(State before) {
+            // Changes that cannot be applied are bad input, also if the spec has no outcome.
+            Value changed = nodes(before);
+            return spec.next().successors(before).stream()
+                    // If an Init line leaves out a node, the spec's initial state applies, as in the trace spec.
+                    .map(after -> between(after, line instanceof LogLine.Init ? nodes(after) : changed))
                     .toList();
         }
 
-        private List<String> between(GraphState before, GraphState after) {
+        /** The states of the nodes, with the changes of the line. */
+        private Value nodes(State state) {
+            int nodes = operators.nodes(evaluator.values(), number, evaluator.variable(state, "nodes"));
+            return new Trees(evaluator.values()).tree(nodes);
+        }
+
+        private List<String> between(State after, Value nodes) {
             List<String> differences = new ArrayList<>();
-            // If an Init line leaves out a node, the spec's initial state applies, as in the trace spec.
-            Object rest = NODES.of(line instanceof LogLine.Init ? after : before);
-            ((Value.Rec) TlcValues.toValue(log.nodes(number, rest)))
+            ((Value.Rec) nodes)
                     .fields()
                     .forEach((node, logged) -> differences.addAll(Differences.between(
                             "nodes[" + node + "]", state(after, node), logged, "the spec", "the log")));
             differences.addAll(Differences.between(
-                    "sent",
-                    TlcValues.toValue(SENT.of(after)),
-                    TlcValues.toValue(log.sent(number)),
-                    "the spec",
-                    "the log"));
+                    "sent", evaluator.value(after, "sent"), operators.sent(number), "the spec", "the log"));
             return differences;
         }
 
         /** Why there is no outcome, if the reason is the network, and not a condition of the action. */
-        Optional<String> obstacle(GraphState before) {
+        Optional<String> obstacle(State before) {
             Optional<Value> received = line instanceof LogLine.Event event ? event.message() : Optional.empty();
             return received.flatMap(message -> undelivered(message, before));
         }
 
         /** Adds the event and the state to a report. */
-        void describe(GraphState before, Failure failure) {
+        void describe(State before, Failure failure) {
             if (line instanceof LogLine.Event event) {
                 String node = event.node().name();
                 failure.event(event.event())
-                        .state(Failure.state(node, state(before, node), state(initial.get(0), node)));
+                        .state(Failure.state(node, state(before, node), state(start().get(0), node)));
             } else {
                 failure.event("Init");
             }
@@ -170,9 +156,9 @@ final class TracedLog implements AutoCloseable {
     }
 
     /** Why the network cannot deliver a message, if that is the problem. */
-    private static Optional<String> undelivered(Value message, GraphState before) {
+    private Optional<String> undelivered(Value message, State before) {
         Network<Value, Value> network =
-                NetworkValues.parse(TlcValues.toValue(NETWORK.of(before))).orElseThrow();
+                NetworkValues.parse(evaluator.value(before, "network")).orElseThrow();
         if (network.arriving().contains(message)) {
             return Optional.empty();
         } else if (network instanceof FifoNetwork<Value, Value> channels) {
@@ -194,7 +180,7 @@ final class TracedLog implements AutoCloseable {
                 fields.getOrDefault(Value.of("from"), nobody), fields.getOrDefault(Value.of("to"), nobody));
     }
 
-    private static Value state(GraphState state, String node) {
-        return ((Value.Rec) TlcValues.toValue(NODES.of(state))).fields().get(node);
+    private Value state(State state, String node) {
+        return ((Value.Rec) evaluator.value(state, "nodes")).fields().get(node);
     }
 }

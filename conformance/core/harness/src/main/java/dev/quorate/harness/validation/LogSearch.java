@@ -1,18 +1,15 @@
-package dev.quorate.harness.isolated;
+package dev.quorate.harness.validation;
 
-import dev.quorate.checker.isolated.GraphState;
-import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.tlc.TimeLimit;
-import dev.quorate.checker.value.Value;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Status;
-import dev.quorate.harness.validation.Validation;
-import dev.quorate.harness.validation.ValidationProgress;
+import dev.quorate.harness.evaluation.State;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +20,6 @@ import java.util.TreeMap;
  * Follows a log through the states of a spec, event by event.
  *
  * <p>It keeps all states that agree with the log so far. There are several if the log does not name every variable.
- *
- * <p>TLC's own search would give the same result for a short log. But it stores a fingerprint and a file for each
- * state, and it counts levels in a 16-bit number.
  */
 final class LogSearch {
     /** Keeps the time for a line below a second or so. */
@@ -39,7 +33,7 @@ final class LogSearch {
     private final Map<String, Long> actions = new TreeMap<>();
 
     /** The states that agree with the log so far. */
-    private List<GraphState> reached;
+    private List<State> reached;
 
     private long explained;
     private boolean isDisabled;
@@ -48,7 +42,7 @@ final class LogSearch {
     private LogSearch(TracedLog log, ValidationProgress progress) {
         this.log = log;
         this.progress = progress;
-        reached = States.of(log.start()).list();
+        reached = log.start().stream().distinct().toList();
     }
 
     /** Follows a log to its end, or to the first line that the spec does not explain. */
@@ -83,7 +77,7 @@ final class LogSearch {
         Optional<Failure> error = Optional.empty();
         while (explained < log.lines()) {
             TracedLog.Line line = log.line(Math.toIntExact(explained + 1));
-            List<GraphState> after = follow(line);
+            List<State> after = follow(line);
             error = error.or(line::error);
             if (after.isEmpty() && error.isPresent()) {
                 // The states that the error has cost, also at an earlier line, might have explained this one.
@@ -99,6 +93,7 @@ final class LogSearch {
                 return Status.UNDECIDED;
             }
             reached = after;
+            log.evaluator().keepOnly(reached);
             line.action().ifPresent(action -> actions.merge(action, 1L, Long::sum));
             explained++;
             progress.explained(explained, log.lines());
@@ -108,14 +103,14 @@ final class LogSearch {
     }
 
     /** The states after a line. Stops once there are too many. */
-    private List<GraphState> follow(TracedLog.Line line) {
-        States after = new States();
-        for (GraphState state : reached) {
-            if (after.list().size() <= MOST_STATES) {
-                line.fits(state).forEach(after::add);
+    private List<State> follow(TracedLog.Line line) {
+        Set<State> after = new LinkedHashSet<>();
+        for (State state : reached) {
+            if (after.size() <= MOST_STATES) {
+                after.addAll(line.fits(state));
             }
         }
-        return after.list();
+        return List.copyOf(after);
     }
 
     private Mismatch closestMismatch(TracedLog.Line line) {
@@ -127,13 +122,12 @@ final class LogSearch {
     }
 
     /** Names the variable that would narrow down the states most. */
-    private static String tooMany(TracedLog.Line line, List<GraphState> states) {
+    private String tooMany(TracedLog.Line line, List<State> states) {
         String most = "";
         int values = 0;
-        for (String variable : states.get(0).variables()) {
-            GraphState.Variable named = new GraphState.Variable(variable);
-            Set<Value> different = new HashSet<>();
-            states.forEach(state -> different.add(TlcValues.toValue(named.of(state))));
+        for (String variable : log.evaluator().variables()) {
+            Set<Integer> different = new HashSet<>();
+            states.forEach(state -> different.add(log.evaluator().variable(state, variable)));
             if (different.size() > values) {
                 most = variable;
                 values = different.size();

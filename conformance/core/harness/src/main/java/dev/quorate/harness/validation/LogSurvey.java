@@ -1,4 +1,4 @@
-package dev.quorate.harness.isolated;
+package dev.quorate.harness.validation;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Progress;
