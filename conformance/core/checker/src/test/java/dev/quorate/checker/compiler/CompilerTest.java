@@ -111,7 +111,7 @@ class CompilerTest {
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "noRenaming, abstract/voting-small",
+        "noRenaming, voting/small",
         "uncheckedInvariant, atomic-register/stale-state",
         "uncheckedStep, fast-paxos/own-value"
     })

@@ -106,8 +106,7 @@ final class Operators {
             case "'" -> translator.value(use.form().argument(0), use.where().primed());
             case "UNCHANGED" -> unchanged(use, use.form().argument(0));
             case "$SquareAct" -> square(use);
-            case "$AngleAct" ->
-                Term.and(List.of(not(use, unchanged(use, use.form().argument(1))), use.value(0)), use.place());
+            case "$AngleAct" -> angle(use);
             case "ENABLED" -> Actions.enabled(use);
             case "\\cdot" -> Actions.composition(use);
             case "[]", "<>", "~>", "-+->", "$WF", "$SF", "$TemporalExists", "$TemporalForall" ->
@@ -228,15 +227,31 @@ final class Operators {
         return items;
     }
 
-    /** {@code [A]_v}. Most steps leave v as it is, so that is asked first. But as in TLC, v needs no value if A holds. */
+    /** {@code [A]_v}. Most steps leave v as it is, so that is tried first. But as in TLC, v can only fail after A. */
     private static Term square(Use use) {
-        Meaning subscript = use.form().argument(1);
-        Term stays = unchanged(use, subscript);
-        boolean isPlain = items(use.translator(), subscript, use.where()).stream()
-                .allMatch(item -> use.translator().value(item, use.where()).isLeaf());
-        return Term.or(
-                isPlain ? List.of(stays, use.value(0)) : List.of(Term.succeeds(stays), use.value(0), stays),
-                use.place());
+        Term stays = unchanged(use, use.form().argument(1));
+        return Term.or(List.of(surelyStays(use, stays), use.value(0), stays), use.place());
+    }
+
+    /** The same for {@code <<A>>_v}. */
+    private static Term angle(Use use) {
+        Term stays = unchanged(use, use.form().argument(1));
+        return Term.and(List.of(not(use, surelyStays(use, stays)), use.value(0), not(use, stays)), use.place());
+    }
+
+    /** It is FALSE if the subscript has no value, or two that cannot be compared, such as "none" and a record. */
+    private static Term surelyStays(Use use, Term stays) {
+        Where primed = use.where().primed();
+        List<Term> tests = new ArrayList<>();
+        for (Meaning item : items(use.translator(), use.form().argument(1), primed)) {
+            Term before = use.translator().value(item, use.where());
+            Term after = use.translator().value(item, primed);
+            if (before.mayFail() || after.mayFail()) {
+                return Term.succeeds(stays);
+            }
+            tests.add(use.of(Primitive.IS_SAME, after, before));
+        }
+        return Term.and(tests, use.place());
     }
 
     private static Term unchanged(Use use, Meaning expression) {
