@@ -48,6 +48,9 @@ public final class PlainTlc {
     /** The message if no behaviour can violate the temporal properties. */
     public static final String TAUTOLOGY = "the temporal properties are a tautology";
 
+    /** The message if a property of steps has no value. */
+    public static final String IN_STEP_PROPERTY = "an action property cannot be evaluated";
+
     private static final Set<Integer> VIOLATED_AT_START =
             Set.of(EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_PROPERTY_VIOLATED_INITIAL);
     private static final Set<Integer> VIOLATED_LATER = Set.of(
@@ -134,7 +137,11 @@ public final class PlainTlc {
                     : last.getLevel() + (first == EC.TLC_DEADLOCK_REACHED ? 0 : 1);
             boolean isViolated = VIOLATED_AT_START.contains(first) || VIOLATED_LATER.contains(first);
             Verdict verdict = first == EC.NO_ERROR ? Verdict.VERIFIED : isViolated ? Verdict.VIOLATED : Verdict.INVALID;
-            String message = first == EC.TLC_LIVE_FORMULA_TAUTOLOGY ? TAUTOLOGY : "the code " + first;
+            String message = switch (first) {
+                case EC.TLC_LIVE_FORMULA_TAUTOLOGY -> TAUTOLOGY;
+                case EC.TLC_ACTION_PROPERTY_EVALUATION_FAILED -> IN_STEP_PROPERTY;
+                default -> "the code " + first;
+            };
             boolean hasLoop = first == EC.TLC_TEMPORAL_PROPERTY_VIOLATED;
             return result(verdict, message, states.size(), length, hasLoop);
         }

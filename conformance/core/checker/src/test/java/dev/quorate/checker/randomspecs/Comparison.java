@@ -1,5 +1,9 @@
 package dev.quorate.checker.randomspecs;
 
+import dev.quorate.checker.compiler.front.Source;
+import dev.quorate.checker.compiler.front.Surroundings;
+import dev.quorate.checker.compiler.front.Translation;
+import dev.quorate.checker.compiler.liveness.Formula;
 import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.compiler.search.Options;
@@ -8,6 +12,7 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -60,11 +65,20 @@ record Comparison(String kind, long states, boolean hasError, String difference)
         if (tlc.message().equals(PlainTlc.TAUTOLOGY)) {
             // TLC does not search at all if no behaviour can violate the temporal property.
             return result.loop().isEmpty();
+        } else if (tlc.loop().isPresent() && result.verdict() == Verdict.VERIFIED) {
+            // The bundled TLC finds a loop that violates P ~> TRUE. TLC 1.8 does not.
+            return hasTrivialLiveness(model);
         } else if (model.text().contains("VIEW") && model.text().contains("SYMMETRY")) {
             // TLC may count an orbit twice, and then expands other states, whose hidden parts have other steps.
             return true;
         }
         return summary(result).equals(summary(tlc));
+    }
+
+    private static boolean hasTrivialLiveness(Model model) {
+        Surroundings surroundings = new Surroundings(model.module().getParent(), Map.of(), 0, _ -> {});
+        return new Translation(new Source(model, List.of()).spec(surroundings, Map.of()))
+                .liveness().values().stream().anyMatch(conjuncts -> conjuncts.contains(Formula.TRUE));
     }
 
     /** The interpreter with its memos, one worker, hardly any memory, and an early check of liveness. */

@@ -1,6 +1,6 @@
 package dev.quorate.checker.randomspecs;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.compiler.CompilerBugs;
@@ -12,19 +12,20 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import net.jqwik.api.Shrinkable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plants faults that the compiler's shortcuts invite. Random specs must find them, and shrink to a readable one. */
+/** Plants faults that the compiler's shortcuts invite. Random specs must find each. */
 class PlantedFaultsTest {
-    private static final int MOST_SPECS = 50_000;
+    private static final int MOST_SPECS = 2_000;
     private static final int MOST_LINES = 60;
 
     @TempDir
     private Path folder;
 
-    @Tag("soak")
+    @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "everythingComparable, ILL_TYPED",
@@ -40,21 +41,39 @@ class PlantedFaultsTest {
         "lostLasso, GENERAL"
     })
     void aRandomSpecShowsTheFault(String bug, String theme) {
-        String spec = (String) CompilerBugs.plant(bug)
-                .call("dev.quorate.", Value.class, PlantedFaultsTest.class, "find", folder, theme);
-        System.out.println(bug + spec);
-        assertFalse(spec.isEmpty(), "no spec shows the fault");
+        long seed = (long) withBug(bug, "firstSeed", folder, theme);
+
+        assertTrue(seed >= 0, "no spec shows the fault");
+        assertEquals("", specOf(theme, seed).compare(folder).difference(), "it differs without the fault, too");
+    }
+
+    @Tag("soak")
+    @Test
+    void suchASpecShrinksToAReadableOne() {
+        String spec = (String) withBug("uncheckedStep", "firstShrunk", folder, "GENERAL");
+
         assertTrue(spec.lines().count() <= MOST_LINES, spec);
     }
 
-    /** The first spec on which the checkers differ, shrunk; empty if there is none. */
-    public static String find(Path folder, String theme) {
+    private static Object withBug(String bug, String method, Object... arguments) {
+        return CompilerBugs.plant(bug).call("dev.quorate.", Value.class, PlantedFaultsTest.class, method, arguments);
+    }
+
+    /** The first seed for whose spec the checkers differ; -1 if there is none. */
+    public static long firstSeed(Path folder, String theme) {
         return LongStream.range(0, MOST_SPECS)
-                .mapToObj(seed -> new RandomSpec(Theme.valueOf(theme), seed, Set.of()))
-                .filter(spec -> differs(spec, folder))
+                .filter(seed -> differs(specOf(theme, seed), folder))
                 .findFirst()
-                .map(spec -> shrunk(spec, folder, new HashSet<>()).toString())
-                .orElse("");
+                .orElse(-1);
+    }
+
+    /** That spec, shrunk. */
+    public static String firstShrunk(Path folder, String theme) {
+        return shrunk(specOf(theme, firstSeed(folder, theme)), folder, new HashSet<>()).toString();
+    }
+
+    private static RandomSpec specOf(String theme, long seed) {
+        return new RandomSpec(Theme.valueOf(theme), seed, Set.of());
     }
 
     private static RandomSpec shrunk(RandomSpec spec, Path folder, Set<String> tried) {

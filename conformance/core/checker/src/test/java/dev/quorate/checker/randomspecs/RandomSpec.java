@@ -1,5 +1,6 @@
 package dev.quorate.checker.randomspecs;
 
+import dev.quorate.checker.isolated.PlainTlc;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
@@ -58,15 +59,16 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
     /** Lets the compiler and TLC check the spec, in a folder that it may overwrite. */
     Comparison compare(Path folder) {
         Comparison whole = Comparison.of(write(folder));
-        String temporal = "PROPERTY " + SpecGenerator.TEMPORAL;
-        if (whole.difference().isEmpty() || !whole.hasError() || !files.get("Random.cfg").contains(temporal)) {
+        // TLC evaluates a temporal formula on every step, and the A of [A]_v also if v stays. The compiler does so only
+        // where it matters for the verdict. Any other error must be the same without these properties.
+        String properties = whole.difference().contains(PlainTlc.IN_STEP_PROPERTY) ? "\\w+" : SpecGenerator.TEMPORAL;
+        String fewer = files.get("Random.cfg").replaceAll("PROPERTY " + properties, "");
+        if (whole.difference().isEmpty() || !whole.hasError() || fewer.equals(files.get("Random.cfg"))) {
             return whole;
         }
-        // TLC evaluates temporal formulas on every step, during the search. The compiler does so afterwards, and only
-        // on steps that matter for the verdict. Any other error must be the same without the temporal property.
-        Map<String, String> safety = new HashMap<>(files);
-        safety.put("Random.cfg", files.get("Random.cfg").replace(temporal, ""));
-        return Comparison.of(write(safety, folder)).called("without its temporal property");
+        Map<String, String> others = new HashMap<>(files);
+        others.put("Random.cfg", fewer);
+        return Comparison.of(write(others, folder)).called("without its properties");
     }
 
     /** Writes the spec to a folder that it may overwrite. */

@@ -101,7 +101,7 @@ final class SpecGenerator {
     /** The text of each file, by its name. */
     Map<String, String> files() {
         boolean isLive = focus.compareTo(Focus.LIVENESS) >= 0 || (focus == Focus.EVERYTHING && choices.chance(20));
-        // The engine refuses liveness with these two, so that is rare.
+        // Liveness is mostly undecided with these two, so that is rare.
         boolean isSymmetric = nodes.contains("n") && choices.chance(isLive ? 5 : 80);
         helpers();
         behaviour();
@@ -347,8 +347,9 @@ final class SpecGenerator {
                 () -> "[][%s]_vars".formatted(stepCondition()),
                 () -> "Abs!Step",
                 () -> "Abs!Rule",
-                () -> "\\A each \\in Node : " + choices.any("Abs!Step", "Abs!Rule"),
-                () -> "%s(%s, vars)".formatted(module.defineNew("(act, sub)", "[][act]_sub"), stepCondition()));
+                // The bundled TLC takes [][A]_v neither below a quantifier nor from an operator with parameters.
+                () -> "Rule /\\ " + choices.any("Abs!Step", "Abs!Rule"),
+                () -> module.defineNew("", "[][%s]_vars".formatted(stepCondition())));
     }
 
     /** Mostly with the right domains, and with ranges that a later state may leave. */
