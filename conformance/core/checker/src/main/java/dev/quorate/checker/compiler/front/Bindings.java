@@ -45,13 +45,13 @@ final class Bindings {
     Bindings(Modules modules, Configuration configuration, List<String> communityCode, Map<String, Host> extensions) {
         this.modules = modules;
         this.configuration = configuration;
+        extensions.keySet().forEach(operator -> addNative(operator, operator));
         Operators.STANDARD.forEach((module, names) -> names.forEach(name -> addNative(module + "!" + name, name)));
         modules.signatures().forEach((operator, signature) -> {
             if (Published.isReplaced(operator, signature, communityCode)) {
                 addNative(operator, operator);
             }
         });
-        extensions.keySet().forEach(operator -> addNative(operator, operator));
         configuration.assignments().forEach(this::assign);
         configuration.replacements().forEach(this::replace);
         for (Binding binding : bindings.values()) {

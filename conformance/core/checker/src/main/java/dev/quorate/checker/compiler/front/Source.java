@@ -45,12 +45,15 @@ public final class Source {
     /**
      * Parses the modules.
      *
-     * @param extensions Java code for definitions, under names such as {@code TraceLog!LogEvent}
+     * @param extensions Java code for definitions, under names such as {@code TraceLog!LogEvent}. The user's overrides are added
      * @throws dev.quorate.checker.model.BadInputException with the parser's messages, or if the configuration does not fit
      */
     public Spec spec(Surroundings surroundings, Map<String, Host> extensions) {
         Modules modules = Modules.read(files, texts);
-        return new Spec(modules, configuration, surroundings, files.communityOperators(), extensions);
+        List<String> names = new ArrayList<>(modules.names());
+        names.addAll(modules.builtinNames(), configuration.names());
+        Map<String, Host> all = JavaOverrides.addedTo(extensions, files, modules, names, surroundings);
+        return new Spec(modules, configuration, surroundings, files.communityOperators(), all);
     }
 
     /** The first of some places that is in the user's files. If that is in a library, the first beside the root module follows. */

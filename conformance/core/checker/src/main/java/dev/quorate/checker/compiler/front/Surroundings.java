@@ -134,6 +134,11 @@ public final class Surroundings {
         return properties.getOrDefault(name, System.getProperty(name, otherwise));
     }
 
+    /** Whether it has a property that the JVM lacks. */
+    boolean hasOwnProperties() {
+        return properties.entrySet().stream().anyMatch(each -> !each.getValue().equals(System.getProperty(each.getKey())));
+    }
+
     void exit() {
         isExiting = true;
     }
