@@ -389,16 +389,14 @@ public final class Spec {
             throw new BadInputException(file.getFileName() + " has no initial state");
         }
         Start start = code.apply(graph);
-        Implementation implementation =
-                new Implementation(file.getFileName().toString(), start.type(), initial.get(0));
+        Implementation implementation = new Implementation(file.getFileName().toString(), start.type(), initial.get(0));
         if (isRefinement && usesThreads) {
             refuseHiddenVariables(implementation);
         }
         Results expected =
                 new Results(graph, implementation, results, name -> files.refuseIfOnlyNearby(name, file, library));
         Moves moves = new Moves(graph, implementation, expected, leftOut);
-        Run.Setting setting =
-                new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
+        Run.Setting setting = new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
         Coverage coverage = new Coverage(setting);
         Report report = compare(setting, coverage, began);
         if (isRefinement) {

@@ -64,7 +64,8 @@ class SpecGraphTest {
                 """;
         String constants = "INIT Init\nNEXT Next\nCONSTANT P = {a, b}\n";
         assertEquals(7, states(open(spec, constants)).size());
-        assertEquals(7, states(open(spec, constants + "SYMMETRY All\nVIEW Seen\n")).size());
+        assertEquals(
+                7, states(open(spec, constants + "SYMMETRY All\nVIEW Seen\n")).size());
     }
 
     /** Published specs add history variables to the whole of Next. */
@@ -107,8 +108,7 @@ class SpecGraphTest {
                         /\\ queue' = Tail(queue)
                 """;
         SpecGraph graph = open(spec, "INIT Init\nNEXT Next\n");
-        assertEquals(
-                Set.of("Take(1)", "Take(2)"), calls(graph, graph.initial().get(0)));
+        assertEquals(Set.of("Take(1)", "Take(2)"), calls(graph, graph.initial().get(0)));
         assertEquals(1 + 2 + 2, states(graph).size());
         SpecGraph partial = open(spec.replace("/\\ queue' = Tail(queue)", ""), "INIT Init\nNEXT Next\n");
         State start = partial.initial().get(0);
@@ -203,7 +203,8 @@ class SpecGraphTest {
         assertEquals(
                 List.of("[Set(3, 0)]", "[Set(3, 10)]", "[Set(2, 0)]", "[Set(2, 10)]", "[Set(1, 0)]", "[Set(1, 10)]"),
                 graph.steps(start).stream()
-                        .map(step -> graph.choices(start, step.call(), Optional.of(step.to())).toString())
+                        .map(step -> graph.choices(start, step.call(), Optional.of(step.to()))
+                                .toString())
                         .toList());
     }
 
@@ -227,7 +228,8 @@ class SpecGraphTest {
     void anExpressionWithoutAValueIsShownWithItsPlace() throws IOException {
         SpecGraph graph = open("EXTENDS Sequences\nVARIABLE q\nInit == q = <<>>\nNext == q' = Head(q)", NEXT);
         State start = graph.initial().get(0);
-        String message = assertThrows(BadInputException.class, () -> graph.steps(start)).getMessage();
+        String message =
+                assertThrows(BadInputException.class, () -> graph.steps(start)).getMessage();
         assertTrue(message.startsWith("cannot evaluate the steps from {q=") && message.contains("Spec.tla:5"), message);
     }
 

@@ -5,8 +5,6 @@ import dev.quorate.checker.engine.OpenSpec;
 import dev.quorate.checker.engine.SpecGraph;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.tlc.HeapReserve;
-import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Details;
 import dev.quorate.checker.trace.Trace;
@@ -29,7 +27,7 @@ final class NamedSteps {
     private NamedSteps() {}
 
     /** Adds the variable {@code event} to the states of a trace, unless the spec has it. */
-    static TlcResult of(TlcResult result, Model model, List<Path> library) {
+    static TlcResult of(TlcResult result, Model model, List<Path> library, Map<String, String> properties) {
         List<Map<String, Value>> trace = result.trace();
         if (!result.hasStates() || trace.get(0).containsKey(Trace.EVENT)) {
             return result;
@@ -38,12 +36,14 @@ final class NamedSteps {
         result.loop().ifPresent(start -> path.add(trace.get(start)));
         // What is found before the time is over still counts.
         Map<Integer, String> found = new ConcurrentHashMap<>(Map.of(0, "Init"));
-        if (path.size() > 1) {
-            TimeLimit.within(
-                    Optional.of(PATIENCE.plus(result.time())),
-                    OpenSpec.STACK_BYTES,
-                    () -> find(path, model, library, found),
-                    () -> false);
+        try {
+            if (path.size() > 1) {
+                OpenSpec.withRoom(
+                        Optional.of(PATIENCE.plus(result.time())),
+                        () -> find(path, new OpenSpec(new Source(model, library), properties), found));
+            }
+        } catch (BadInputException e) {
+            // The spec needs an official TLC, or has an error or too many steps. The trace is still right.
         }
         // TLC's own names may lack the arguments.
         List<String> others = result.details().actions();
@@ -57,24 +57,16 @@ final class NamedSteps {
                 names);
     }
 
-    /** Notes the name of the step to each state, by its index. Returns whether it has come to the end of the path. */
-    private static boolean find(
-            List<Map<String, Value>> path, Model model, List<Path> library, Map<Integer, String> names) {
-        try {
-            return HeapReserve.givingWay(() -> {
-                SpecGraph graph = new SpecGraph(new OpenSpec(new Source(model, library), Map.of()));
-                for (int i = 1; i < path.size(); i++) {
-                    Optional<SpecGraph.Call> call = graph.callBetween(path.get(i - 1), path.get(i), i);
-                    if (call.isPresent() || path.get(i - 1).equals(path.get(i))) {
-                        names.put(i, call.map(SpecGraph.Call::toString).orElse("stuttering"));
-                    }
-                }
-                return true;
-            });
-        } catch (BadInputException | OutOfMemoryError e) {
-            // The spec needs an official TLC, or has an error or too many steps. The trace is still right.
-            return false;
+    /** Adds the name of the step to each state, under the state's index, and returns the names. */
+    private static Map<Integer, String> find(List<Map<String, Value>> path, OpenSpec spec, Map<Integer, String> names) {
+        SpecGraph graph = new SpecGraph(spec);
+        for (int i = 1; i < path.size(); i++) {
+            Optional<SpecGraph.Call> call = graph.callBetween(path.get(i - 1), path.get(i), i);
+            if (call.isPresent() || path.get(i - 1).equals(path.get(i))) {
+                names.put(i, call.map(SpecGraph.Call::toString).orElse("stuttering"));
+            }
         }
+        return names;
     }
 
     private static Map<String, Value> with(String step, Map<String, Value> state) {

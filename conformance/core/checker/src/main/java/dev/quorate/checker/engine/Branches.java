@@ -56,7 +56,9 @@ final class Branches {
 
         /** Inside {@code A!Next}, the action {@code Up} is {@code A!Up}. */
         String instance() {
-            return path.isEmpty() ? "" : path.getLast().substring(0, path.getLast().lastIndexOf('!') + 1);
+            return path.isEmpty()
+                    ? ""
+                    : path.getLast().substring(0, path.getLast().lastIndexOf('!') + 1);
         }
 
         Around in(String action) {
@@ -122,8 +124,10 @@ final class Branches {
     private Branch guarded(And and, Action conjunct, Around around) {
         List<Action> all = and.conjuncts();
         int index = all.indexOf(conjunct);
-        List<Action> guards =
-                all.stream().limit(index).filter(part -> !Choices.hasPrimes(part)).toList();
+        List<Action> guards = all.stream()
+                .limit(index)
+                .filter(part -> !Choices.hasPrimes(part))
+                .toList();
         UnaryOperator<Action> whole = part -> {
             List<Action> conjuncts = new ArrayList<>(all);
             conjuncts.set(index, part);
@@ -185,10 +189,12 @@ final class Branches {
 
     /** The conjunct that leads to further actions, if there is just one. If several do, it is the only one that is a choice. */
     private Optional<Action> conjunct(And and) {
-        List<Action> named =
-                and.conjuncts().stream().filter(part -> leadsToAction(part, false)).toList();
-        List<Action> wanted =
-                named.size() == 1 ? named : named.stream().filter(Branches::isChoice).toList();
+        List<Action> named = and.conjuncts().stream()
+                .filter(part -> leadsToAction(part, false))
+                .toList();
+        List<Action> wanted = named.size() == 1
+                ? named
+                : named.stream().filter(Branches::isChoice).toList();
         return wanted.size() == 1 ? Optional.of(wanted.getFirst()) : Optional.empty();
     }
 

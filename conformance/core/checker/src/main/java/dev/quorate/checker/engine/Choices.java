@@ -48,7 +48,9 @@ final class Choices {
                         exists.slot(),
                         frame.add(exists.set()),
                         exists.names().stream().map(Argument::name).toList(),
-                        exists.names().stream().map(name -> frame.add(name.value())).toList(),
+                        exists.names().stream()
+                                .map(name -> frame.add(name.value()))
+                                .toList(),
                         of(exists.body()));
             case Action.Pick pick ->
                 new Choice.Element(
@@ -101,15 +103,14 @@ final class Choices {
     }
 
     static boolean hasPrimes(Action action) {
-        boolean hasOwn =
-                switch (action) {
-                    case Action.Assign _, Action.Pick _, Action.Recursion _, Action.Composition _ -> true;
-                    case Action.Test(Term formula) -> hasPrimes(formula);
-                    case Action.If choice -> hasPrimes(choice.condition());
-                    case Action.Quantifier each -> hasPrimes(each.set());
-                    case Action.Named named -> named.definition().isAction();
-                    case Action.And _, Action.Or _ -> false;
-                };
+        boolean hasOwn = switch (action) {
+            case Action.Assign _, Action.Pick _, Action.Recursion _, Action.Composition _ -> true;
+            case Action.Test(Term formula) -> hasPrimes(formula);
+            case Action.If choice -> hasPrimes(choice.condition());
+            case Action.Quantifier each -> hasPrimes(each.set());
+            case Action.Named named -> named.definition().isAction();
+            case Action.And _, Action.Or _ -> false;
+        };
         return hasOwn || action.parts().stream().anyMatch(Choices::hasPrimes);
     }
 

@@ -63,7 +63,8 @@ final class Frame {
     /** Binds the parameters of a recursive action. All arguments are evaluated first, as they may read the parameters. */
     @Nullable
     Binding bind(@Nullable Binding outer, List<Slot> parameters, List<Integer> arguments) {
-        int[] all = arguments.stream().limit(parameters.size()).mapToInt(this::run).toArray();
+        int[] all =
+                arguments.stream().limit(parameters.size()).mapToInt(this::run).toArray();
         Binding inner = outer;
         for (int i = 0; i < all.length; i++) {
             inner = bind(inner, parameters.get(i), all[i]);

@@ -3,24 +3,30 @@ package dev.quorate.checker.engine;
 import dev.quorate.checker.compiler.code.Program;
 import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
+import dev.quorate.checker.compiler.front.Restrictions;
 import dev.quorate.checker.compiler.front.Source;
 import dev.quorate.checker.compiler.front.Spec;
 import dev.quorate.checker.compiler.front.Surroundings;
+import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.values.Failure;
 import dev.quorate.checker.compiler.values.Trees;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.tlc.HeapReserve;
+import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.value.Value;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** A spec that is evaluated outside a search. It prints nothing and writes no file. */
 @NullMarked
 public final class OpenSpec {
-    /** The stack of a thread that can repeat the deep recursions of a search. */
-    public static final long STACK_BYTES = 1L << 30;
+    /** Enough to repeat the deep recursions of a search. */
+    private static final long STACK_BYTES = 1L << 30;
 
     final Source source;
     final Spec spec;
@@ -43,6 +49,26 @@ public final class OpenSpec {
         if (!explained(() -> "the assumptions", assumptions)) {
             throw spec.configuration().error("an ASSUME of the spec does not hold for these constants");
         }
+    }
+
+    /**
+     * Does some work with a spec, on a thread that has the stack of a search.
+     *
+     * @throws BadInputException also if time or memory runs out
+     */
+    public static <T> T withRoom(Optional<Duration> limit, Supplier<T> work) {
+        try {
+            return TimeLimit.within(limit, STACK_BYTES, () -> HeapReserve.givingWay(work), () -> {
+                throw new BadInputException(TimeLimit.message(limit));
+            });
+        } catch (OutOfMemoryError e) {
+            throw new BadInputException("memory ran out (--memory gives it more)", e);
+        }
+    }
+
+    /** The place of the first of the spec's {@link Restrictions}. */
+    public Optional<Place> restriction() {
+        return explained(() -> "the specification", () -> new Restrictions(spec).first());
     }
 
     /** The value of a term that reads no {@link Slot}. */

@@ -154,7 +154,9 @@ public final class SpecGraph {
                     "the model has no steps: its configuration needs SPECIFICATION, or INIT and NEXT");
         }
         branches = open.explained(() -> "the next-state relation", () -> new Branches(spec, inspector, frame));
-        init = frame.add(open.explained(() -> "the initial states", () -> spec.successors(inspector.behaviours().init())));
+        init = frame.add(open.explained(
+                () -> "the initial states",
+                () -> spec.successors(inspector.behaviours().init())));
         constraints = frame.add(open.explained(() -> "the constraints", inspector::constraints));
     }
 
@@ -166,7 +168,8 @@ public final class SpecGraph {
      * @throws BadInputException if the spec or the configuration has an error
      */
     public static SpecGraph open(Path module, Path configuration, List<Path> library) {
-        return new SpecGraph(new OpenSpec(new Source(module, configuration, TextFile.read(configuration), library), Map.of()));
+        return new SpecGraph(
+                new OpenSpec(new Source(module, configuration, TextFile.read(configuration), library), Map.of()));
     }
 
     /** The initial states. */
@@ -197,7 +200,10 @@ public final class SpecGraph {
             int[] wanted = open.state(to);
             List<Call> found = new ArrayList<>();
             frame.setState(open.state(from), level);
-            Walk.through(branches.root, frame, (calls, next) -> !(Arrays.equals(next, wanted) && found.add(calls.getLast())));
+            Walk.through(
+                    branches.root,
+                    frame,
+                    (calls, next) -> !(Arrays.equals(next, wanted) && found.add(calls.getLast())));
             return found.stream().findFirst();
         });
     }
@@ -250,7 +256,9 @@ public final class SpecGraph {
 
     /** The number of parameters of a definition in the root module; empty if there is no such definition. */
     public Optional<Integer> arity(String definition) {
-        return spec.modules().definition(definition).map(found -> found.parameters().size());
+        return spec.modules()
+                .definition(definition)
+                .map(found -> found.parameters().size());
     }
 
     /** The value of a definition for a step. A primed variable has its value after the step. */
@@ -335,7 +343,8 @@ public final class SpecGraph {
     private State stateOf(int[] variables, int level) {
         return states.computeIfAbsent(
                 Sequences.of(frame.values, variables),
-                _ -> new State(variables, level, open.trees.state(spec.variables().names(), variables)));
+                _ -> new State(
+                        variables, level, open.trees.state(spec.variables().names(), variables)));
     }
 
     private <T> T evaluated(Supplier<String> what, Supplier<T> question) {
@@ -384,7 +393,8 @@ public final class SpecGraph {
 
         @Override
         public void entered(List<Call> calls, Branch.Body body, @Nullable Binding names, boolean isReached) {
-            formulas.computeIfAbsent(calls.getLast(), _ -> new ArrayList<>()).add(new Formula(body.choice, names, isReached));
+            formulas.computeIfAbsent(calls.getLast(), _ -> new ArrayList<>())
+                    .add(new Formula(body.choice, names, isReached));
             if (calls.size() > 1) {
                 (isReached ? disabled : unreached).add(calls);
             }

@@ -43,7 +43,11 @@ final class Walk {
     }
 
     /** @param isAllowed whether all conditions on the way hold */
-    private record Position(List<Call> calls, List<Branch.Body> bodies, @Nullable Binding names, boolean isAllowed) {
+    private record Position(
+            List<Call> calls,
+            List<Branch.Body> bodies,
+            @Nullable Binding names,
+            boolean isAllowed) {
         Position with(Binding inner) {
             return new Position(calls, bodies, inner, isAllowed);
         }

@@ -98,8 +98,8 @@ final class Ways {
     private Set<List<Chosen>> arms(Choice.Arms choice, @Nullable Binding names) {
         // Behind a false guard, a condition may have no value.
         int selected = frame.attempt(() -> selected(choice.conditions()), -1);
-        Set<List<Chosen>> ways =
-                new LinkedHashSet<>(selected < 0 ? unknown() : through(choice.arms().get(selected), names));
+        Set<List<Chosen>> ways = new LinkedHashSet<>(
+                selected < 0 ? unknown() : through(choice.arms().get(selected), names));
         if (wanted == Wanted.IN_OTHER_ARMS && ways.equals(NO_CHOICE)) {
             for (int i = 0; i < choice.arms().size(); i++) {
                 ways.addAll(i == selected ? Set.of() : through(choice.arms().get(i), names));
@@ -120,13 +120,15 @@ final class Ways {
         Set<List<Chosen>> further = through(exists.body(), frame.bind(names, exists.slot(), value));
         List<Chosen> chosen = new ArrayList<>();
         for (int i = 0; i < exists.names().size() && !further.isEmpty(); i++) {
-            chosen.add(new Chosen(exists.names().get(i), frame.tree(frame.run(exists.values().get(i)))));
+            chosen.add(new Chosen(
+                    exists.names().get(i), frame.tree(frame.run(exists.values().get(i)))));
         }
         return joined(Set.of(chosen), further);
     }
 
     private Set<List<Chosen>> element(Choice.Element element) {
-        IntFunction<Set<List<Chosen>>> way = value -> Set.of(List.of(new Chosen(element.variable(), frame.tree(value))));
+        IntFunction<Set<List<Chosen>>> way =
+                value -> Set.of(List.of(new Chosen(element.variable(), frame.tree(value))));
         if (!hasStep()) {
             return each(element.set(), way);
         }
@@ -161,7 +163,8 @@ final class Ways {
     private static Set<List<Chosen>> joined(Set<List<Chosen>> first, Set<List<Chosen>> second) {
         Set<List<Chosen>> ways = new LinkedHashSet<>();
         for (List<Chosen> start : first) {
-            second.forEach(end -> ways.add(Stream.concat(start.stream(), end.stream()).toList()));
+            second.forEach(
+                    end -> ways.add(Stream.concat(start.stream(), end.stream()).toList()));
         }
         return ways;
     }

@@ -74,7 +74,10 @@ public final class Inspector {
         Actions actions = recursion.unfolding().actions;
         Calls.Signature signature = Calls.newSignature(call, actions.where());
         return new Unfolded(
-                signature.routine.parameters().subList(0, use(recursion).arguments.size()),
+                signature
+                        .routine
+                        .parameters()
+                        .subList(0, use(recursion).arguments.size()),
                 actions.of(Calls.body(call, signature)));
     }
 }
