@@ -8,7 +8,6 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.model.TextFile;
-import dev.quorate.checker.tlc.Alias;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
@@ -199,7 +198,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** Describes a violation or an error, and saves the trace that leads to it. */
     private ModelOutcome withStory(ModelOutcome outcome) {
-        TlcResult result = hasOwnFile() ? NamedSteps.of(outcome.result(), model, checks.library()) : outcome.result();
+        TlcResult result = hasOwnFile() ? NamedSteps.of(outcome.result(), model, checks.library(), checks.tlc().properties()) : outcome.result();
         Failure story = new Story(model, result).tell().repeat(criteria.repeatCommand(model));
         if (!result.hasStates()) {
             return outcome.with(story.toString());

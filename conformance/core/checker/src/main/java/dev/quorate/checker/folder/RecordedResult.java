@@ -2,6 +2,7 @@ package dev.quorate.checker.folder;
 
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.Criteria;
+import dev.quorate.checker.check.IgnoredConjunct;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.model.Expectation;
@@ -12,7 +13,6 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.model.TextFile;
-import dev.quorate.checker.tlc.IgnoredConjunct;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.trace.Trace;
@@ -43,7 +43,8 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
                     found.model(),
                     TlcResult.invalid(EMPTY + "; see the first line of the log, or leave out INIT and NEXT"));
         }
-        Optional<IgnoredConjunct.Found> ignored = new IgnoredConjunct(found.model(), checks.library(), result).find();
+        Optional<IgnoredConjunct> ignored =
+                IgnoredConjunct.find(found.model(), checks.library(), checks.tlc().properties(), result);
         if (ignored.isPresent() && ignored.get().isBroken()) {
             String why = ignored.get().place()
                     + ": TLC ignores this conjunct of the spec, and has found a counterexample that it rules out."
