@@ -108,7 +108,7 @@ public final class TraceOperators {
     /**
      * The states of all nodes after a line.
      *
-     * @throws BadInputException if the line keeps more of a sequence than there is
+     * @throws BadInputException if the changes do not fit the states, as when they keep more of a sequence than there is
      */
     int nodes(Values values, int number, int before) {
         LogLine line = log.line(number);
@@ -119,8 +119,12 @@ public final class TraceOperators {
                 init.states().forEach((node, state) -> changes.put(node.name(), new StateChange.To(state)));
         }
         int states = before;
-        for (Map.Entry<String, StateChange> change : changes.entrySet()) {
-            states = changedAt(values, states, change, line, "changes");
+        try {
+            for (Map.Entry<String, StateChange> change : changes.entrySet()) {
+                states = changedAt(values, states, change, line, "changes");
+            }
+        } catch (Failure e) {
+            throw new BadInputException(line.place() + ": the changes do not fit the spec's state: " + e.getMessage(), e);
         }
         return states;
     }

@@ -325,14 +325,44 @@ class ValidationTest {
         assertUnexplained(validateWithHiddenChoice(log, 3), 3, "leave 3 states possible", ", the log 77");
     }
 
+    /** Each line leaves 12 kB of values behind, so they are freed several times before the wrong line. */
+    @Test
+    void freeingValuesDoesNotChangeTheReport() throws IOException {
+        Path log = RandomWalk.write(folder.resolve("a.ndjson"), 42, 4000, 100);
+        int line = lineWith(log, 3800, "\"commitIndex\":");
+        edited(log, line, text -> text.replaceFirst("\"commitIndex\":\\d+", "\"commitIndex\":777"));
+        String wasteful = "Wasteful == [i \\in 1..3000 |-> line] # <<>>\nCursor ==";
+
+        Validation validation =
+                validateWith(log, spec -> spec.replace("Cursor ==", wasteful), "ACTION_CONSTRAINT Wasteful");
+
+        assertUnexplained(validation, line, ", the log 777");
+        assertEquals(validate(log).story(), validation.story());
+    }
+
+    @Test
+    void aValueOfAnotherTypeIsADifference() throws IOException {
+        Path log = RandomWalk.write(folder.resolve("a.ndjson"), 42, 50, 100);
+        String other = "[nodes EXCEPT ![n] = [s EXCEPT !.currentTerm = \"one\"]]";
+
+        Validation validation = validateWith(log, spec -> spec.replace("[nodes EXCEPT ![n] = s]", other), "");
+
+        assertUnexplained(validation, 3, ".currentTerm: the spec ", "one", ", the log 1");
+    }
+
     /** The spec chooses a number that the log does not show. Only after a 2 does it allow any event. */
     private Validation validateWithHiddenChoice(Path log, int choices) throws IOException {
-        Files.copy(Path.of(TRACE_RAFT + ".cfg"), folder.resolve("TraceRaft.cfg"));
-        Files.writeString(
-                folder.resolve("TraceRaft.tla"),
-                Files.readString(Path.of(TRACE_RAFT + ".tla"))
-                        .replace("{}\n    /\\ UNCHANGED committed", "{} /\\ committed' \\in 1.." + choices)
-                        .replace("UNCHANGED committed", "committed = 2 /\\ UNCHANGED committed"));
+        return validateWith(
+                log,
+                spec -> spec.replace("{}\n    /\\ UNCHANGED committed", "{} /\\ committed' \\in 1.." + choices)
+                        .replace("UNCHANGED committed", "committed = 2 /\\ UNCHANGED committed"),
+                "");
+    }
+
+    /** Validates with a changed trace spec, and with more in its configuration. */
+    private Validation validateWith(Path log, UnaryOperator<String> change, String more) throws IOException {
+        Files.writeString(folder.resolve("TraceRaft.cfg"), Files.readString(Path.of(TRACE_RAFT + ".cfg")) + more);
+        Files.writeString(folder.resolve("TraceRaft.tla"), change.apply(Files.readString(Path.of(TRACE_RAFT + ".tla"))));
         List<Path> library =
                 Stream.concat(Stream.of(folder), library().stream()).toList();
         return Validation.of("raft", List.of(log), library, TlcOptions.DEFAULT, text -> {});
