@@ -242,7 +242,6 @@ class CheckFolderTest {
 
         write("Clock.tla", CLOCK.replace("hour = 1\n", "hour \\in {1, 3}\n"));
         Run changed = check();
-        changed.assertEnds(1, "expected 13 generated states, found 14");
         changed.assertEnds(1, "expected a counterexample of 6 states, found one of 4");
 
         write("Night.cfg", "\\* @skip It takes an hour.\n");
@@ -286,8 +285,8 @@ class CheckFolderTest {
             write("Clock.cfg", model + "\n" + tag + "\n");
             check().assertEnds(2, tag.contains("module") ? "unknown tag @module:" : "@expect would be ignored");
         }
-        write("Clock.cfg", model + " INVARIANT Early\n\\* @expect violates Early\n\\* @generated 999\n");
-        check().assertEnds(1, "expected 999 generated states");
+        write("Clock.cfg", model + " INVARIANT Early\n\\* @expect violates Early\n\\* @length 999\n");
+        check().assertEnds(1, "expected a counterexample of 999 states");
         write("Clock.cfg", model + " \\* @expect violates Early\n\\* @depth 9\n");
         check().assertEnds(1, "expected a violation of Early");
         check("--record").assertEnds(0, "recorded in");

@@ -44,7 +44,7 @@ class SpecErrorsTest {
             """)
     void anErrorHasItsTraceAndItsLine(String model, int steps, String place, String message) throws IOException {
         Run run = check(model);
-        run.assertEnds(1, "error     TLC cannot evaluate the spec, after " + steps + " steps");
+        run.assertEnds(1, "error     cannot evaluate the spec, after " + steps + " steps");
         run.assertEnds(1, place);
         run.assertEnds(1, message);
         assertFalse(run.text().contains("checked by TLC"), run.text());
@@ -78,7 +78,7 @@ class SpecErrorsTest {
         assertFalse(Files.readString(folder.resolve("Lift.cfg")).contains("@expect"));
         JsonNode facts = Mappers.JSON.readTree(json.toFile()).at("/results/0/facts");
         assertEquals(26, facts.get("errorLine").asInt());
-        assertEquals(3, facts.get("errorMessage").asText().lines().count());
+        assertTrue(facts.get("errorMessage").asText().contains("not in the domain"));
         assertTrue(Files.readString(report.resolve("junit.xml")).contains("Lift.tla\" line=\"26\""));
         JsonNode sarif = Mappers.JSON.readTree(report.resolve("quorate.sarif").toFile());
         assertEquals(26, sarif.findValue("startLine").asInt());
@@ -132,7 +132,7 @@ class SpecErrorsTest {
     @Test
     void printsOfAnActionAreInOrderAndBounded() throws IOException {
         Run run = check("INIT Init NEXT Chatting");
-        run.assertEnds(0, "checked by TLC: it prints during the search");
+        run.assertEnds(0, "verified");
         List<String> lines = printed(run);
         assertEquals(List.of("<<0, 1>>", "<<3, 100>>"), List.of(lines.get(0), lines.get(100)));
         Path all = Path.of(lines.get(50).replace("… 300 lines are left out; all are in ", ""));

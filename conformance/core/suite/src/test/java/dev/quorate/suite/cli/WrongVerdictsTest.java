@@ -73,7 +73,7 @@ class WrongVerdictsTest {
             LambdaSet    | 0 | verified
             LongTable    | 0 | verified
             Sampled      | 0 | tested
-            Replaced     | 2 | may be passed to an instance
+            Replaced     | 1 | violates Inv
             Capture      | 2 | a macro has the parameter id
             """)
     void theVerdictIsRight(String name, int status, String message) {

@@ -238,9 +238,13 @@ public final class Translation {
         }
     }
 
-    /** Whether a formula holds in all behaviours, because it is TRUE or the spec itself. */
-    private boolean isGiven(Meaning formula) {
-        return translator.value(formula, spec.step).is(Values.TRUE) || behaviours.isSpecification(formula);
+    /**
+     * Whether a premise holds in all behaviours, because it is TRUE or the spec itself. The conclusion may then be checked
+     * as safety, unless the spec has a conjunct that such a check ignores.
+     */
+    private boolean isGiven(Meaning premise) {
+        return (translator.value(premise, spec.step).is(Values.TRUE) || behaviours.isSpecification(premise))
+                && new Restrictions(spec).first().isEmpty();
     }
 
     private void addAlways(String name, Form always, Meaning formula) {
