@@ -14,11 +14,17 @@ import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.syntax.Symbol.Name;
 import dev.quorate.checker.compiler.values.Values;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Translates quantifiers, CHOOSE, and the constructors of sets and functions. */
 final class Binders {
     private final Translator translator;
+
+    /** For a recursive function, its result for its own argument. */
+    private final Map<Routine, Meaning> ownResults = new HashMap<>();
 
     Binders(Translator translator) {
         this.translator = translator;
@@ -127,18 +133,42 @@ final class Binders {
     /** One result of a function, without building the others. */
     Term applied(Closure closure, Binder function, Term x, Where where, Place place) {
         Name self = function.self();
-        if (self == null) {
+        if (self == null && !ownResults.containsValue(closure)) {
             return resultInDomain(function, x, closure.scope, where, place);
         }
         Routine routine = closure.routines.get(where);
         if (routine == null) {
-            Slot parameter = new Slot(Slot.Kind.BOUND, self.name());
-            routine = new Routine(self.name(), List.of(parameter));
+            Slot parameter = slotFor(function.bounds().getFirst());
+            routine = new Routine(self == null ? parameter.name() : self.name(), List.of(parameter));
             closure.routines.put(where, routine);
-            Scope scope = closure.scope.anchoredAt(parameter).with(self, closure);
+            Scope scope = inside(closure, function, parameter);
             routine.finish(resultInDomain(function, Term.read(parameter), scope, where, function.place()));
         }
         return Term.strictCall(routine, List.of(x), place);
+    }
+
+    private static Scope inside(Closure closure, Binder function, Slot parameter) {
+        Scope scope = closure.scope.anchoredAt(parameter);
+        return function.self() == null ? scope : scope.with(function.self(), closure);
+    }
+
+    /**
+     * What {@code f[i]} is made of in {@code f[i \in S] == [j \in T |-> ... f[i][j - 1] ...]}. Building it would not end,
+     * so the inner function is recursive, too. Null for any other application.
+     */
+    @Nullable
+    Meaning ownResult(Closure closure, Term x, Where where) {
+        Routine routine = closure.routines.get(where);
+        if (routine == null
+                || !(closure.expression instanceof Binder function && function.bounds().size() == 1)
+                || !(x.isLeaf() && x.reads().has(routine.parameters().getFirst()))) {
+            return null;
+        }
+        return ownResults.computeIfAbsent(routine, _ -> {
+            Scope outer = inside(closure, function, routine.parameters().getFirst());
+            Scope scope = bind(function.bounds().getFirst(), x, outer, function.place());
+            return translator.unfolder.unfold(new Closure(function.body(), scope), where);
+        });
     }
 
     private Term resultInDomain(Binder function, Term x, Scope scope, Where where, Place place) {

@@ -11,25 +11,39 @@ import org.jspecify.annotations.Nullable;
  * TLC computes the results of such a function on demand, so a spec may leave those undefined that it does not use.
  */
 record Selections(Translator translator, Where where) {
-    /** What an expression is made of, also if it is such an item. */
+    /** What an expression is made of, also if it is such an item, or a function's {@link Binders#ownResult}. */
     Meaning shape(Meaning meaning) {
         Meaning shape = translator.unfolder.unfold(meaning, where);
-        return shape instanceof Form form && item(form) instanceof Meaning item ? shape(item) : shape;
+        if (!(shape instanceof Form form && isSelection(form))) {
+            return shape;
+        }
+        Meaning whole = shape(form.argument(0));
+        Term wanted = translator.value(form.argument(1), where);
+        if (whole instanceof Closure function) {
+            Meaning own = translator.binders.ownResult(function, wanted, where);
+            return own != null && isFunction(own) ? own : shape;
+        }
+        return item(whole, wanted) instanceof Meaning item ? shape(item) : shape;
+    }
+
+    private static boolean isSelection(Form form) {
+        return form.name.equals("$FcnApply") || form.name.equals("$RcdSelect");
     }
 
     /** The item that a form selects; null if it is no such selection. */
     @Nullable
     Meaning item(Form selection) {
-        return selection.name.equals("$FcnApply") || selection.name.equals("$RcdSelect")
-                ? item(selection.argument(0), translator.value(selection.argument(1), where))
+        return isSelection(selection)
+                ? item(shape(selection.argument(0)), translator.value(selection.argument(1), where))
                 : null;
     }
 
     private @Nullable Meaning item(Meaning whole, Term wanted) {
-        if (!wanted.isConstant() || !(shape(whole) instanceof Form table)) {
+        if (!wanted.isConstant() || !(whole instanceof Form table)) {
             return null;
         } else if (table.name.equals("'")) {
-            Meaning item = new Selections(translator, where.primed()).item(table.argument(0), wanted);
+            Selections primed = new Selections(translator, where.primed());
+            Meaning item = primed.item(primed.shape(table.argument(0)), wanted);
             return item == null ? null : table.with("'", item);
         } else if (!(table.name.equals("$Tuple") || table.name.equals("$RcdConstructor"))
                 || table.arguments.stream().noneMatch(this::isFunction)
