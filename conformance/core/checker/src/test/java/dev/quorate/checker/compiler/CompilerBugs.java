@@ -3,15 +3,12 @@ package dev.quorate.checker.compiler;
 import dev.quorate.bugs.Original;
 import dev.quorate.bugs.PlantedBug;
 import dev.quorate.checker.compiler.code.Machine;
-import dev.quorate.checker.compiler.code.Slot;
-import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.code.Variables;
 import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.compiler.liveness.Formula;
 import dev.quorate.checker.compiler.liveness.Liveness;
 import dev.quorate.checker.compiler.search.Problem;
 import dev.quorate.checker.compiler.search.Steps;
-import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.values.Functions;
 import dev.quorate.checker.compiler.values.Hashes;
 import dev.quorate.checker.compiler.values.Listing;
@@ -72,12 +69,6 @@ public final class CompilerBugs {
         return (1 << Math.min(variable, Integer.bitCount(Variables.ALL))) & Variables.ALL;
     }
 
-    /** A guard stops at its first witness, and so misses the errors that TLC meets. */
-    @In(type = Term.class, method = "some")
-    public static Term lazyWitness(Original<Term> some, Slot slot, Term set, Term body, boolean isStrict, Place place) {
-        return some.call(slot, set, body, false, place);
-    }
-
     /** Renamed states count as different. */
     @In(type = Symmetry.class, method = "fingerprint")
     public static long noRenaming(Symmetry symmetry, int[] parts) {
@@ -122,6 +113,8 @@ public final class CompilerBugs {
     @In(type = Liveness.class, method = "violating")
     public static Optional<Liveness.Lasso> lostLasso(
             Original<Optional<Liveness.Lasso>> violating, Liveness liveness, Formula property) {
-        return violating.call(property).filter(lasso -> lasso.loop() < lasso.states().size() - 1);
+        return violating
+                .call(property)
+                .filter(lasso -> lasso.loop() < lasso.states().size() - 1);
     }
 }

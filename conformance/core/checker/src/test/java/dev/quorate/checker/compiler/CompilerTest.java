@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.quorate.checker.Repository;
-import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.compiler.search.Options;
@@ -59,7 +58,8 @@ class CompilerTest {
                 .filter(model -> states(model) <= MOST_STATES)
                 .filter(model -> Boolean.getBoolean("quorate.full") || specs.add(model.spec()))
                 .map(model -> dynamicTest(model.id(), () -> {
-                    TlcResult result = checker(model).with(Options.DEFAULT.checkingAll()).check();
+                    TlcResult result =
+                            checker(model).with(Options.DEFAULT.checkingAll()).check();
                     assertEquals(model.expectation().violates(), result.property(), result.message());
                     assertEquals(states(model), result.distinct());
                 }));
@@ -134,7 +134,8 @@ class CompilerTest {
         Path cfg = Files.writeString(classes.resolve("Wrong.cfg"), "INIT Init NEXT Next INVARIANT Small");
 
         assertEquals("Small 6", findInEachStep(cfg));
-        Object found = CompilerBugs.plant(bug).call("dev.quorate.", Value.class, CompilerTest.class, "findInEachStep", cfg);
+        Object found =
+                CompilerBugs.plant(bug).call("dev.quorate.", Value.class, CompilerTest.class, "findInEachStep", cfg);
         assertTrue(found.toString().startsWith("The two back ends disagree"), found::toString);
     }
 

@@ -59,8 +59,7 @@ class SemanticsTest {
         return Stream.of(Files.readString(CASES.resolve("models.txt")).split("\\R\\R# "))
                 .skip(1)
                 .map(text -> text.split("\\R", 4))
-                .map(lines ->
-                        dynamicTest(lines[0], () -> assertAnswer(lines[1].replace("*", ""), lines[2], lines[3])));
+                .map(lines -> dynamicTest(lines[0], () -> assertAnswer(lines[1].replace("*", ""), lines[2], lines[3])));
     }
 
     private void assertAnswer(String expected, String configuration, String text) {

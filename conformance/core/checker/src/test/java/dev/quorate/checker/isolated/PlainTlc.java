@@ -140,10 +140,15 @@ public final class PlainTlc {
             String message = switch (first) {
                 case EC.TLC_LIVE_FORMULA_TAUTOLOGY -> TAUTOLOGY;
                 case EC.TLC_ACTION_PROPERTY_EVALUATION_FAILED -> IN_STEP_PROPERTY;
-                default -> "the code " + first;
+                default -> verdict == Verdict.INVALID ? printedError() : "";
             };
             boolean hasLoop = first == EC.TLC_TEMPORAL_PROPERTY_VIOLATED;
             return result(verdict, message, states.size(), length, hasLoop);
+        }
+
+        private static String printedError() {
+            String all = String.join("\n", ToolIO.getAllMessages());
+            return all.substring(Math.max(0, all.indexOf("Error:")));
         }
 
         private static Tool read(Model model) {

@@ -14,6 +14,7 @@ import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /**
  * What the compiler's two back ends and TLC say about one model.
@@ -26,6 +27,13 @@ import java.util.OptionalInt;
 record Comparison(String kind, long states, boolean hasError, String difference) {
     /** Larger graphs take much time, and show little that is new. */
     private static final long MOST_STATES = 1_000;
+
+    /**
+     * The bundled TLC fails for a count of 0 in a bag, which TLC 1.8 takes. Both fail for a model value in an EXCEPT of a
+     * function that they happen to hold as a tuple.
+     */
+    private static final Pattern NEEDLESS_ERROR =
+            Pattern.compile("should be a bag|tuple to a non-integer argument Nil");
 
     static Comparison of(Model model) {
         try {
@@ -65,8 +73,10 @@ record Comparison(String kind, long states, boolean hasError, String difference)
         if (tlc.message().equals(PlainTlc.TAUTOLOGY)) {
             // TLC does not search at all if no behaviour can violate the temporal property.
             return result.loop().isEmpty();
+        } else if (NEEDLESS_ERROR.matcher(tlc.message()).find()) {
+            return true;
         } else if (tlc.loop().isPresent() && result.verdict() == Verdict.VERIFIED) {
-            // The bundled TLC finds a loop that violates P ~> TRUE. TLC 1.8 does not.
+            // The bundled TLC finds a loop that violates P ~> TRUE, or [](FALSE => []P). TLC 1.8 does not.
             return hasTrivialLiveness(model);
         } else if (model.text().contains("VIEW") && model.text().contains("SYMMETRY")) {
             // TLC may count an orbit twice, and then expands other states, whose hidden parts have other steps.
@@ -77,8 +87,9 @@ record Comparison(String kind, long states, boolean hasError, String difference)
 
     private static boolean hasTrivialLiveness(Model model) {
         Surroundings surroundings = new Surroundings(model.module().getParent(), Map.of(), 0, _ -> {});
-        return new Translation(new Source(model, List.of()).spec(surroundings, Map.of()))
-                .liveness().values().stream().anyMatch(conjuncts -> conjuncts.contains(Formula.TRUE));
+        Map<String, List<Formula>> properties =
+                new Translation(new Source(model, List.of()).spec(surroundings, Map.of())).liveness();
+        return properties.isEmpty() || properties.values().stream().anyMatch(all -> all.contains(Formula.TRUE));
     }
 
     /** The interpreter with its memos, one worker, hardly any memory, and an early check of liveness. */
@@ -97,7 +108,8 @@ record Comparison(String kind, long states, boolean hasError, String difference)
     private static String kindOf(TlcResult result) {
         if (result.verdict() == Verdict.VERIFIED) {
             return "verified";
-        } else if (result.verdict() != Verdict.VIOLATED || result.property().orElse("").equals("assertion")) {
+        } else if (result.verdict() != Verdict.VIOLATED
+                || result.property().orElse("").equals("assertion")) {
             return "error";
         }
         return result.loop().isPresent() ? "violates liveness" : "violates safety";

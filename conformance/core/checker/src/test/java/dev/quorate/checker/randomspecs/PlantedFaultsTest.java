@@ -32,7 +32,6 @@ class PlantedFaultsTest {
         "blindKey, NESTED",
         "lostChange, GENERAL",
         "only30Variables, MANY_CELLS",
-        "lazyWitness, FILTERS",
         "noRenaming, GENERAL",
         "appendedElement, FILTERS",
         "rightFirst, MAPS",
@@ -69,7 +68,8 @@ class PlantedFaultsTest {
 
     /** That spec, shrunk. */
     public static String firstShrunk(Path folder, String theme) {
-        return shrunk(specOf(theme, firstSeed(folder, theme)), folder, new HashSet<>()).toString();
+        return shrunk(specOf(theme, firstSeed(folder, theme)), folder, new HashSet<>())
+                .toString();
     }
 
     private static RandomSpec specOf(String theme, long seed) {

@@ -72,7 +72,12 @@ final class SpecGenerator {
         variables = declarations.changing();
         List<Name> named =
                 nodes.contains("n") ? List.of() : List.of(new Name("1", Type.NODE), new Name("2", Type.NODE));
-        states = new Terms(choices, types.contains(Type.MAP) ? Maps.draw(choices) : Maps.UNUSED, variables, 2, theme == Theme.ILL_TYPED ? 12 : 0)
+        states = new Terms(
+                        choices,
+                        types.contains(Type.MAP) ? Maps.draw(choices) : Maps.UNUSED,
+                        variables,
+                        2,
+                        theme == Theme.ILL_TYPED ? 12 : 0)
                 .with(named);
         steps = states.with(variables.stream().map(Name::primed).toList());
         module = new Definitions(declarations.declared());

@@ -8,6 +8,7 @@ import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.front.Meaning.Closure;
 import dev.quorate.checker.compiler.front.Meaning.Known;
+import dev.quorate.checker.compiler.syntax.Expression.Application;
 import dev.quorate.checker.compiler.syntax.Expression.Binder;
 import dev.quorate.checker.compiler.syntax.Expression.Bound;
 import dev.quorate.checker.compiler.syntax.Place;
@@ -157,18 +158,31 @@ final class Binders {
      * so the inner function is recursive, too. Null for any other application.
      */
     @Nullable
-    Meaning ownResult(Closure closure, Term x, Where where) {
+    Meaning ownResult(Closure closure, Meaning argument, Where where) {
         Routine routine = closure.routines.get(where);
-        if (routine == null
-                || !(closure.expression instanceof Binder function && function.bounds().size() == 1)
-                || !(x.isLeaf() && x.reads().has(routine.parameters().getFirst()))) {
+        if (routine == null || !(closure.expression instanceof Binder function)) {
             return null;
         }
-        return ownResults.computeIfAbsent(routine, _ -> {
-            Scope outer = inside(closure, function, routine.parameters().getFirst());
-            Scope scope = bind(function.bounds().getFirst(), x, outer, function.place());
-            return translator.unfolder.unfold(new Closure(function.body(), scope), where);
-        });
+        Slot parameter = routine.parameters().getFirst();
+        List<Meaning> items = Operators.items(translator, argument, where);
+        List<Bound> bounds = function.bounds();
+        if (items.size() != bounds.size()) {
+            return null;
+        }
+        Scope scope = inside(closure, function, parameter);
+        for (int i = 0; i < items.size(); i++) {
+            Name name = bounds.get(i).names().getFirst();
+            if (bounds.get(i).isTuple()
+                    || !(items.get(i) instanceof Closure item
+                            && item.expression instanceof Application use
+                            && use.operator().equals(name)
+                            && translator.value(item, where).reads().has(parameter))) {
+                return null;
+            }
+            scope = scope.with(name, item.scope.find(name));
+        }
+        Closure result = new Closure(function.body(), scope);
+        return ownResults.computeIfAbsent(routine, _ -> translator.unfolder.unfold(result, where));
     }
 
     private Term resultInDomain(Binder function, Term x, Scope scope, Where where, Place place) {

@@ -18,11 +18,11 @@ record Selections(Translator translator, Where where) {
             return shape;
         }
         Meaning whole = shape(form.argument(0));
-        Term wanted = translator.value(form.argument(1), where);
         if (whole instanceof Closure function) {
-            Meaning own = translator.binders.ownResult(function, wanted, where);
+            Meaning own = translator.binders.ownResult(function, form.argument(1), where);
             return own != null && isFunction(own) ? own : shape;
         }
+        Term wanted = translator.value(form.argument(1), where);
         return item(whole, wanted) instanceof Meaning item ? shape(item) : shape;
     }
 
