@@ -34,7 +34,7 @@ class PlantedFaultsTest {
         "only30Variables, MANY_CELLS",
         "noRenaming, GENERAL",
         "appendedElement, FILTERS",
-        "rightFirst, MAPS",
+        "rightFirst, GENERAL",
         "uncheckedStep, GENERAL",
         "lostFairness, GENERAL",
         "lostLasso, GENERAL"
