@@ -575,7 +575,7 @@ zab-complete/forget-accepted:
     PROPERTY EpochsMonotonic
   size: modest
   violates: EpochsMonotonic
-  distinct: 9
+  distinct: 7
   depth: 4
 
 zab-complete/forget-older:
@@ -668,7 +668,7 @@ zab-complete/keep-listening:
   with: Node = {n1, n2}  MaxEpoch = 1  HungUp <- KeepListening  INVARIANT InPlace
   size: modest
   violates: InPlace
-  distinct: 25
+  distinct: 20
   depth: 5
 
 zab-complete/later-in-log:

@@ -55,7 +55,7 @@ public enum Primitive {
     DOMAIN(Functions.class, "domain", Form.VALUE_1, 1),
     APPLY(Functions.class, "apply", Form.VALUE_2, 3),
     PEEK(Functions.class, "peek", Form.VALUE_2, 3),
-    IS_DEFINED(Functions.class, "isDefined", Form.TEST_2, 3),
+    CAN_CHANGE(Functions.class, "canChange", Form.TEST_2, 3),
     EXCEPT(Functions.class, "except", Form.VALUE_3, 25),
     SINGLE(Functions.class, "single", Form.VALUE_2, 35),
     MERGED(Functions.class, "merged", Form.VALUE_2, 70),

@@ -141,7 +141,7 @@ final class Translator {
                 : value(except.value(), scope.with(except.old(), new Known(old)), where);
         Term changed = primitive(Primitive.EXCEPT, place, function, x, result);
         return result.mayFail()
-                ? Term.ifThenElse(primitive(Primitive.IS_DEFINED, place, function, x), changed, function, place)
+                ? Term.ifThenElse(primitive(Primitive.CAN_CHANGE, place, function, x), changed, function, place)
                 : changed;
     }
 

@@ -60,6 +60,8 @@ final class Run {
                 return check(spec);
             } catch (Failure | StackOverflowError e) {
                 return results.of(new Found(Problem.of(e), List.of(), false));
+            } finally {
+                spec.values().heap().missedKey().ifPresent(key -> warn("an EXCEPT at " + key + " was outside its function's domain, and had no effect"));
             }
         } catch (BadInputException e) {
             return TlcResult.invalid(String.valueOf(e.getMessage()));
@@ -83,9 +85,13 @@ final class Run {
                 job.printer());
         tlc.simulation().ifPresent(_ -> surroundings.setSimulation());
         Spec spec = source.spec(surroundings, Map.of());
-        spec.modules().warnings().forEach(warning -> job.printer().accept(TlcMessages.warning(warning)));
+        spec.modules().warnings().forEach(this::warn);
         results.setSpec(source, spec);
         return spec;
+    }
+
+    private void warn(String warning) {
+        job.printer().accept(TlcMessages.warning(warning));
     }
 
     private TlcResult check(Spec spec) {

@@ -107,15 +107,26 @@ public final class Functions {
         return Sets.contains(values, x, domain(values, function));
     }
 
+    /** Whether an EXCEPT at {@code x} can change the function. If not, that is usually a mistake, and the heap notes it. */
+    public static boolean canChange(Values values, int function, int x) {
+        return isDefined(values, function, x) || missed(values, x);
+    }
+
+    private static boolean missed(Values values, int x) {
+        if (values.heap.missedKey == null) {
+            values.heap.missedKey = Printer.briefly(values, x);
+        }
+        return false;
+    }
+
     /** {@code [function EXCEPT ![x] = result]}. */
     public static int except(Values values, int function, int x, int result) {
         if (!isTable(function)) {
-            return isDefined(values, function, x) ? values.of(Kind.EXCEPT, function, x, result) : function;
+            return canChange(values, function, x) ? values.of(Kind.EXCEPT, function, x, result) : function;
         }
         int index = Sets.indexOf(values, values.part(function, 0), x);
-        return index < 0 || values.part(function, index + 1) == result
-                ? function
-                : values.replaced(function, index + 1, result);
+        boolean changes = index < 0 ? missed(values, x) : values.part(function, index + 1) != result;
+        return changes ? values.replaced(function, index + 1, result) : function;
     }
 
     /** The same function as a {@link Kind#FUNCTION}. */

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The only copy of each value of one spec. Threads use it through a {@link Values} each.
@@ -38,6 +40,7 @@ public final class Heap {
     final List<Values> users = new ArrayList<>();
     final List<Runnable> caches = new CopyOnWriteArrayList<>();
     final List<Deferred> deferred = new CopyOnWriteArrayList<>();
+    volatile @Nullable String missedKey;
     private boolean isShared;
 
     /** The body of a set or a function that is too large to be built. */
@@ -58,6 +61,11 @@ public final class Heap {
     /** @param ranks the order of the spec's strings and model values. All others follow, in alphabetical order */
     public Heap(Map<String, Integer> ranks) {
         this.ranks = ranks;
+    }
+
+    /** The first argument of an EXCEPT that was outside the domain of its function. */
+    public Optional<String> missedKey() {
+        return Optional.ofNullable(missedKey);
     }
 
     /** Access for one more thread. */
