@@ -130,7 +130,6 @@ public final class Surroundings {
     }
 
     String property(String name, String otherwise) {
-        noteReadOfMachine();
         return properties.getOrDefault(name, System.getProperty(name, otherwise));
     }
 

@@ -160,6 +160,7 @@ final class TlcOperators {
                 if (!name.startsWith("-D")) {
                     throw Failure.unsupported("TLCGet(\"" + name + "\")");
                 }
+                surroundings.noteReadOfMachine();
                 yield Value.of(surroundings.property(name.substring(2), name));
             }
         };
