@@ -83,6 +83,9 @@ final class SparkSearch {
 
     Searched run(boolean isFresh) {
         try {
+            if (!task.tlc().properties().isEmpty()) {
+                throw new BlockEngine.Refusal("it has properties, and only TLA+ text is sent");
+            }
             source = Source.of(task.model(), task.library());
             // A model that the engine refuses needs no folder.
             Engines.use(source, BlockEngine::signature);

@@ -12,13 +12,16 @@ import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Size;
+import dev.quorate.checker.tlc.TlcOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -255,6 +258,15 @@ class SparkSearchTest {
         String spec = "VARIABLE x\nInit == x = \"\"\nLive == <>(x = \"\")\nNext == " + next;
         Searched searched = spark.search(task(spec, configuration == null ? "" : configuration, 100), folder, false);
         assertTrue(searched.answer().isEmpty() && searched.note().startsWith(reason), searched.toString());
+    }
+
+    /** One may name Java overrides, whose placeholders the executors would evaluate. */
+    @Test
+    void aModelWithPropertiesIsLeftToOneMachine() throws IOException {
+        ModelChecker plain = bits("TRUE");
+        TlcOptions tlc = plain.tlc().withProperties(Map.of(ModuleFiles.INDEX_CLASS, "Mine"));
+        ModelChecker task = new ModelChecker(plain.model(), List.of(), tlc, plain.options(), plain.printer());
+        assertEquals("refused", search(task));
     }
 
     @Test

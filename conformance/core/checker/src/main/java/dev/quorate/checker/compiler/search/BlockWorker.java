@@ -45,6 +45,7 @@ final class BlockWorker {
     private final PureModel model;
     private final Spec spec;
     private final Values values;
+    private final Program program;
     private final Steps steps;
     private final Identity identity;
     private final SecondHash secondHash;
@@ -53,10 +54,15 @@ final class BlockWorker {
     private final boolean skipsStuttering;
     private boolean hasSuccessor;
 
+    /** The number of states so far, and when the memos have last got another chance. */
+    private long expanded;
+
+    private long lastRetry;
+
     BlockWorker(PureModel model) {
         this.model = model;
         Translation translation = model.translation;
-        Program program = translation.program(Program.Mode.TIERED);
+        program = translation.program(Program.Mode.TIERED);
         spec = translation.spec();
         values = spec.values();
         steps = new Steps(translation, program, values);
@@ -133,6 +139,10 @@ final class BlockWorker {
         }
         // Even after its own ending, a block looks for those among its states. They come first.
         if (!out.hasEnded()) {
+            if (++expanded > 4 * lastRetry) {
+                lastRetry = expanded;
+                program.retryMemos();
+            }
             if (selfCheck.isDue()) {
                 selfCheck.compare(state, level);
             }

@@ -224,6 +224,21 @@ class BlockEngineTest {
         assertTrue(why.startsWith(reason), why);
     }
 
+    /** The file is read while the spec is translated, so the terms have only a constant. */
+    @Test
+    void aConstantFromAFileIsRefused() throws IOException {
+        Path file = Files.writeString(folder.resolve("start.json"), "1");
+        Model model = model("""
+                INSTANCE Json
+                VARIABLE x
+                Start == JsonDeserialize("%s")
+                Init == x = Start
+                Next == x' = x
+                """.formatted(file), "");
+        String why = assertThrows(Refusal.class, () -> open(model)).getMessage();
+        assertTrue(why.startsWith("it reads a file"), why);
+    }
+
     @Test
     void whatIsPrintedBeforeTheFirstStepIsKept() throws IOException {
         BlockEngine engine =
