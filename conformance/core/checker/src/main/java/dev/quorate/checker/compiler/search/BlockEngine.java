@@ -18,6 +18,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -204,7 +205,7 @@ public final class BlockEngine {
         return evaluate(
                 out -> {
                     BlockWorker worker =
-                            idle.poll() instanceof BlockWorker known ? known : new BlockWorker(new PureModel(specs));
+                            Objects.requireNonNullElseGet(idle.poll(), () -> new BlockWorker(new PureModel(specs)));
                     T result = work.apply(worker, out);
                     idle.push(worker);
                     return result;

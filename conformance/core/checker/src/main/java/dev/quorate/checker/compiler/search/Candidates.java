@@ -83,8 +83,8 @@ final class Candidates {
          */
         void end(long parent, Cause cause, String what, int[] last) {
             hasEnded = true;
-            int note = Sequences.of(
-                    values, Values.small(cause.ordinal()), values.string(what), Sequences.of(values, last));
+            int note =
+                    Sequences.of(values, values.string(cause.name()), values.string(what), Sequences.of(values, last));
             write(0, 0, parent, note, new int[0]);
         }
 
@@ -143,7 +143,7 @@ final class Candidates {
 
         Ending ending(int index, long position) {
             int[] note = Sequences.items(values, get(index, NOTE));
-            Cause cause = Cause.values()[note[0] >> 1];
+            Cause cause = Cause.valueOf(values.text(note[0]));
             return ending(index, position, cause, values.text(note[1]), Sequences.items(values, note[2]));
         }
 

@@ -63,6 +63,7 @@ public final class Packer {
         references = moved;
     }
 
+    @SuppressWarnings("EnumOrdinal") // Only the same version of Quorate reads it.
     private int reference(int value) {
         int known = Values.isSmall(value) ? value : references.get(value);
         if (known != 0) {

@@ -257,6 +257,15 @@ class BlockEngineTest {
         assertEquals(List.of(1L, Cause.INVARIANT), List.of(ending.position(), ending.cause()));
     }
 
+    @Test
+    void aDeadlockEndsTheSearchInTheNextLevel() throws IOException {
+        BlockEngine engine = open(model("VARIABLE x\nInit == x = 0\nNext == x > 0 /\\ x' = x", ""));
+        List<Chunk> levels = begin(engine, 100);
+        assertEquals(Optional.empty(), engine.expand(1, all(levels.getLast()), 100, levels::add));
+        Optional<Ending> ending = engine.expand(2, all(levels.getLast()), 100, levels::add);
+        assertEquals(Cause.DEADLOCK, ending.orElseThrow().cause());
+    }
+
     /** An executor or a continued search may begin with a model that was the driver's second. */
     @Test
     void theSignatureDependsOnTheOrderOfStringsButNotOnEarlierModels() throws IOException {
