@@ -2,14 +2,12 @@ package dev.quorate.checker.engine;
 
 import dev.quorate.checker.compiler.code.Slot;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A part of the next-state relation, as far as it leads to named actions. The numbers are terms of a {@link Frame}.
  *
  * <p>A part is <i>constant</i> if neither its values nor those around it depend on the state, and it is in no IF.
  */
-@NullMarked
 sealed interface Branch {
     /** A formula that leads to no further action. Its term includes the conjuncts around it. */
     record Leaf(int successors) implements Branch {}

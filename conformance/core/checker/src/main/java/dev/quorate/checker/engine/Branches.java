@@ -24,14 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Splits a next-state relation into {@link Branch}es, so the spec needs no variable that labels its steps. It also finds
  * the {@code m} of {@code \E m \in messages : Receive(m)}, and the actions of {@code Next == (A \/ B) /\ C}. Within an
  * action, a conjunction is not split: its conjuncts are helpers.
  */
-@NullMarked
 final class Branches {
     final Branch root;
 

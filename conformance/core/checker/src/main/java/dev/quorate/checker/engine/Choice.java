@@ -2,10 +2,8 @@ package dev.quorate.checker.engine;
 
 import dev.quorate.checker.compiler.code.Slot;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** The body of an action, as far as it makes choices. The numbers are terms of a {@link Frame}. */
-@NullMarked
 sealed interface Choice {
     /** A formula that makes none. */
     record None(int formula) implements Choice {}

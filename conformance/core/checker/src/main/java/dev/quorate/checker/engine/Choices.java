@@ -11,10 +11,8 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 
 /** Finds where actions make a {@link Choice}: at an {@code \E} around a formula with primes, and at {@code x' \in S}. */
-@NullMarked
 final class Choices {
     private final Inspector inspector;
     private final Frame frame;

@@ -17,11 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates terms of a spec one by one, in a state and with values for bound names. A term is known by its number. */
-@NullMarked
 final class Frame {
     final Values values;
     private final Spec spec;
@@ -141,7 +139,7 @@ final class Frame {
             values.popTo(0);
             mode = Program.Mode.PLAIN;
             machine = null;
-            evaluations.get();
+            T _ = evaluations.get();
             throw e;
         }
     }

@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 
 /** A spec that is evaluated outside a search. It prints nothing and writes no file. */
-@NullMarked
 public final class OpenSpec {
     /** Enough to repeat the deep recursions of a search. */
     private static final long STACK_BYTES = 1L << 30;

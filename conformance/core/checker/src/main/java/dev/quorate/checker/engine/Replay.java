@@ -13,13 +13,11 @@ import java.util.OptionalInt;
 import java.util.function.IntSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Evaluates formulas of a spec in the states of a trace. A formula may use the next state, and ask for the level. If it
  * has no value, that is a {@link dev.quorate.checker.model.BadInputException}.
  */
-@NullMarked
 public final class Replay {
     private final OpenSpec open;
     private final List<int[]> states;

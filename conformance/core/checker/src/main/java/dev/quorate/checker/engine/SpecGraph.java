@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,6 @@ import org.jspecify.annotations.Nullable;
  * two different states are taken for the same one. An expression without a value is a {@link BadInputException}. Not
  * thread-safe.
  */
-@NullMarked
 public final class SpecGraph {
     /** The most values to choose from without looking at the guards, in one action. A guard may protect a huge set. */
     static final int MOST_DISABLED = 10_000;

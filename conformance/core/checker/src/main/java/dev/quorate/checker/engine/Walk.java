@@ -7,11 +7,9 @@ import dev.quorate.checker.engine.SpecGraph.Call;
 import dev.quorate.checker.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the {@link Branch}es of a next-state relation in the state of a frame, also past the guards that are false. */
-@NullMarked
 final class Walk {
     private final Frame frame;
     private final Visitor visitor;

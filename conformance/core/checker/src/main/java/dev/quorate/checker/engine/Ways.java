@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the ways through an action, in the state of a frame. Each lists its choices in the order of the spec. */
-@NullMarked
 final class Ways {
     /** One way, on which nothing is chosen. */
     private static final Set<List<Chosen>> NO_CHOICE = Set.of(List.of());
