@@ -14,7 +14,7 @@ sealed interface Branch {
 
     record Alternatives(List<Branch> all) implements Branch {}
 
-    /** @param actions the names of the first actions that it leads to */
+    /** A quantifier, with the names of the first actions that it leads to. */
     record Exists(Slot slot, int set, boolean isConstant, Branch body, List<String> actions) implements Branch {}
 
     record If(int condition, Branch then, Branch otherwise) implements Branch {}

@@ -15,7 +15,7 @@ sealed interface Choice {
     /** An IF or a CASE. The last arm has no condition. */
     record Arms(List<Integer> conditions, List<Choice> arms) implements Choice {}
 
-    /** @param values one term for each name, which reads the slot */
+    /** A quantifier. The value of each of its names is a term that reads the slot. */
     record Exists(Slot slot, int set, List<String> names, List<Integer> values, Choice body) implements Choice {}
 
     /** {@code x' \in set}. */

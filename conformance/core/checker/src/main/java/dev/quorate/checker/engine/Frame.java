@@ -132,6 +132,7 @@ final class Frame {
     }
 
     /** The result of some evaluations that begin by setting a state. If they fail, they run again to find the place. */
+    @SuppressWarnings("ReturnValueIgnored") // The second run is only for its failure.
     <T> T withPlaces(Supplier<T> evaluations) {
         try {
             return evaluations.get();
@@ -139,7 +140,7 @@ final class Frame {
             values.popTo(0);
             mode = Program.Mode.PLAIN;
             machine = null;
-            T _ = evaluations.get();
+            evaluations.get();
             throw e;
         }
     }

@@ -94,17 +94,18 @@ final class OverridingMethods implements JavaOverrides.Finder {
     /** A library may also have overrides for modules that the spec does not use. */
     private void addMarked(Method method, Modules modules) {
         Map<String, ?> used = modules.definitions();
-        if (method.getAnnotation(Evaluation.class) instanceof Evaluation mark && used.containsKey(mark.module())) {
+        Evaluation evaluation = method.getAnnotation(Evaluation.class);
+        TLAPlusCallable callable = method.getAnnotation(TLAPlusCallable.class);
+        TLAPlusOperator operator = method.getAnnotation(TLAPlusOperator.class);
+        if (evaluation != null && used.containsKey(evaluation.module())) {
             throw refusal(describe(method) + " is an @Evaluation, which needs TLC's evaluator");
-        } else if (method.getAnnotation(TLAPlusCallable.class) instanceof TLAPlusCallable mark
-                && used.containsKey(mark.module())) {
+        } else if (callable != null && used.containsKey(callable.module())) {
             throw refusal(describe(method) + " is a @TLAPlusCallable, which needs TLC's evaluator");
-        } else if (method.getAnnotation(TLAPlusOperator.class) instanceof TLAPlusOperator mark
-                && used.containsKey(mark.module())) {
-            if (mark.minLevel() > 0) {
+        } else if (operator != null && used.containsKey(operator.module())) {
+            if (operator.minLevel() > 0) {
                 throw refusal(describe(method) + " has a minLevel, but Quorate would take it for a constant");
             }
-            add(method, mark.module(), mark.identifier(), modules);
+            add(method, operator.module(), operator.identifier(), modules);
         }
     }
 
