@@ -1,6 +1,6 @@
 /**
- * Evaluates a compiled spec on demand, outside a search. {@code SpecGraph} gives the steps of a state, with the names,
- * arguments and choices of their actions. {@code Replay} evaluates formulas along a trace.
+ * A compiled spec outside a search: its steps with the names and arguments of their actions, and the values of its
+ * formulas in given states. The toolkit and the reports ask these questions. Start at {@code SpecGraph}.
  */
 @NullMarked
 package dev.quorate.checker.engine;
