@@ -17,11 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates terms of a spec one by one, in a state and with values for bound names. A term is known by its number. */
-@NullMarked
 final class Frame {
     final Values values;
     private final Spec spec;
@@ -134,6 +132,7 @@ final class Frame {
     }
 
     /** The result of some evaluations that begin by setting a state. If they fail, they run again to find the place. */
+    @SuppressWarnings("ReturnValueIgnored") // The second run is only for its failure.
     <T> T withPlaces(Supplier<T> evaluations) {
         try {
             return evaluations.get();
