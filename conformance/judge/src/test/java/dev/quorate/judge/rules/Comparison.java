@@ -9,9 +9,10 @@ import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.TlcMaker;
 import dev.quorate.checker.isolated.TlcValues;
+import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.value.Value;
-import dev.quorate.harness.isolated.GeneratedModule;
+import dev.quorate.harness.evaluation.GeneratedModule;
 import dev.quorate.judge.rules.Mirror.Move;
 import dev.quorate.judge.rules.Mirror.Size;
 import java.nio.file.Path;
@@ -53,7 +54,11 @@ final class Comparison<R> {
         List<Path> library = List.of(
                 Repository.ROOT.resolve("conformance/judge/src/test/resources/mirrors"),
                 Repository.ROOT.resolve("specs").resolve(mirror.folder()));
-        spec = GeneratedModule.read("Compared", module, configuration, library);
+        spec = GeneratedModule.read("Compared", module, root -> {
+            Path file = root.resolveSibling("Compared.cfg");
+            AtomicFile.write(file, configuration);
+            return SpecEvaluator.read(root, file, library);
+        });
         restart();
     }
 
