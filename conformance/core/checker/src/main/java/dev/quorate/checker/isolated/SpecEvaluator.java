@@ -19,7 +19,6 @@ import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
-import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.EvalControl;
 import tlc2.tool.StateVec;
@@ -179,16 +178,6 @@ public final class SpecEvaluator {
         return new GraphState(state);
     }
 
-    /** Whether a successor and the step to it satisfy the constraints of the model. */
-    public boolean isWithinModel(GraphState from, GraphState to) {
-        return tool.isInModel((TLCState) to.state()) && allows(from, to);
-    }
-
-    /** Whether every ASSUME of the spec holds. */
-    public boolean assumptionsHold() {
-        return tool.checkAssumptions() == EC.NO_ERROR;
-    }
-
     /** The names of the spec's constants. */
     public List<String> constants() {
         return Arrays.stream(tool.getRootModule().getConstantDecls())
@@ -232,11 +221,6 @@ public final class SpecEvaluator {
             successors.addAll(GraphState.all(tool.getNextStates(action, (TLCState) state.state()), "an action"));
         }
         return successors;
-    }
-
-    /** Whether the model's action constraints allow a step. */
-    public boolean allows(GraphState from, GraphState to) {
-        return tool.isInActions((TLCState) from.state(), (TLCState) to.state());
     }
 
     /**

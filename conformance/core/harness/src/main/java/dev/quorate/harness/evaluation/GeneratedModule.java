@@ -1,5 +1,6 @@
 package dev.quorate.harness.evaluation;
 
+import dev.quorate.checker.model.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ public final class GeneratedModule {
      * Reads a module.
      *
      * @param body its text between the first and the last line
-     * @param reader gets a file that exists until it returns
+     * @param reader gets its file, in a folder that exists until it returns
      */
     public static <T> T read(String name, String body, Function<Path, T> reader) {
         try {
@@ -23,8 +24,7 @@ public final class GeneratedModule {
             try {
                 return reader.apply(Files.writeString(module, "---- MODULE " + name + " ----\n" + body + "\n====\n"));
             } finally {
-                Files.deleteIfExists(module);
-                Files.delete(folder);
+                Folders.delete(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write a temporary module: " + e.getMessage(), e);

@@ -124,7 +124,8 @@ public final class TraceOperators {
                 states = changedAt(values, states, change, line, "changes");
             }
         } catch (Failure e) {
-            throw new BadInputException(line.place() + ": the changes do not fit the spec's state: " + e.getMessage(), e);
+            throw new BadInputException(
+                    line.place() + ": the changes do not fit the spec's state: " + e.getMessage(), e);
         }
         return states;
     }
@@ -190,8 +191,8 @@ public final class TraceOperators {
     private int inFlight(Values values, int line, int network, int sent) {
         int kept = network;
         if (log.line(line) instanceof LogLine.Event happening
-                && happening.message().orElse(null) instanceof Value received
-                && log.lastReceipt(line, Fingerprint.of(received)) == line) {
+                && happening.message().isPresent()
+                && log.lastReceipt(line, Fingerprint.of(happening.message().get())) == line) {
             kept = Sets.without(values, kept, Functions.apply(values, event(values, line), values.string("message")));
         }
         for (int message : Listing.elements(values, Listing.settled(values, sent))) {

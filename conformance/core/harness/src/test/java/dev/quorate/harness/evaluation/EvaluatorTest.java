@@ -70,7 +70,7 @@ class EvaluatorTest {
         State empty = initial(queue).getFirst();
 
         String error =
-                assertThrows(SpecError.class, () -> take.successors(empty)).getMessage();
+                assertThrows(SpecError.class, () -> take.successors(empty)).toString();
 
         assertTrue(error.endsWith("Queue.tla:6:18: Tail of the empty sequence"), error);
         State one = queue.relation("Put", 1).successors(empty, Value.of(1)).getFirst();
@@ -84,7 +84,7 @@ class EvaluatorTest {
         State empty = initial(queue).getFirst();
 
         String error =
-                assertThrows(SpecError.class, () -> clear.successors(empty)).getMessage();
+                assertThrows(SpecError.class, () -> clear.successors(empty)).toString();
 
         assertTrue(error.endsWith("no value is given to owner"), error);
     }

@@ -362,7 +362,8 @@ class ValidationTest {
     /** Validates with a changed trace spec, and with more in its configuration. */
     private Validation validateWith(Path log, UnaryOperator<String> change, String more) throws IOException {
         Files.writeString(folder.resolve("TraceRaft.cfg"), Files.readString(Path.of(TRACE_RAFT + ".cfg")) + more);
-        Files.writeString(folder.resolve("TraceRaft.tla"), change.apply(Files.readString(Path.of(TRACE_RAFT + ".tla"))));
+        Files.writeString(
+                folder.resolve("TraceRaft.tla"), change.apply(Files.readString(Path.of(TRACE_RAFT + ".tla"))));
         List<Path> library =
                 Stream.concat(Stream.of(folder), library().stream()).toList();
         return Validation.of("raft", List.of(log), library, TlcOptions.DEFAULT, text -> {});
