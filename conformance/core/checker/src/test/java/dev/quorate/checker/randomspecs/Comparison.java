@@ -1,5 +1,9 @@
 package dev.quorate.checker.randomspecs;
 
+import dev.quorate.checker.compiler.front.Source;
+import dev.quorate.checker.compiler.front.Surroundings;
+import dev.quorate.checker.compiler.front.Translation;
+import dev.quorate.checker.compiler.liveness.Formula;
 import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.compiler.search.Options;
@@ -8,7 +12,9 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /**
  * What the compiler's two back ends and TLC say about one model.
@@ -21,6 +27,13 @@ import java.util.OptionalInt;
 record Comparison(String kind, long states, boolean hasError, String difference) {
     /** Larger graphs take much time, and show little that is new. */
     private static final long MOST_STATES = 1_000;
+
+    /**
+     * The bundled TLC fails for a count of 0 in a bag, which TLC 1.8 takes. Both fail for a model value in an EXCEPT of a
+     * function that they happen to hold as a tuple.
+     */
+    private static final Pattern NEEDLESS_ERROR =
+            Pattern.compile("should be a bag|tuple to a non-integer argument Nil");
 
     static Comparison of(Model model) {
         try {
@@ -60,11 +73,23 @@ record Comparison(String kind, long states, boolean hasError, String difference)
         if (tlc.message().equals(PlainTlc.TAUTOLOGY)) {
             // TLC does not search at all if no behaviour can violate the temporal property.
             return result.loop().isEmpty();
+        } else if (NEEDLESS_ERROR.matcher(tlc.message()).find()) {
+            return true;
+        } else if (tlc.loop().isPresent() && result.verdict() == Verdict.VERIFIED) {
+            // The bundled TLC finds a loop that violates P ~> TRUE, or [](FALSE => []P). TLC 1.8 does not.
+            return hasTrivialLiveness(model);
         } else if (model.text().contains("VIEW") && model.text().contains("SYMMETRY")) {
             // TLC may count an orbit twice, and then expands other states, whose hidden parts have other steps.
             return true;
         }
         return summary(result).equals(summary(tlc));
+    }
+
+    private static boolean hasTrivialLiveness(Model model) {
+        Surroundings surroundings = new Surroundings(model.module().getParent(), Map.of(), 0, _ -> {});
+        Map<String, List<Formula>> properties =
+                new Translation(new Source(model, List.of()).spec(surroundings, Map.of())).liveness();
+        return properties.isEmpty() || properties.values().stream().anyMatch(all -> all.contains(Formula.TRUE));
     }
 
     /** The interpreter with its memos, one worker, hardly any memory, and an early check of liveness. */
@@ -83,7 +108,8 @@ record Comparison(String kind, long states, boolean hasError, String difference)
     private static String kindOf(TlcResult result) {
         if (result.verdict() == Verdict.VERIFIED) {
             return "verified";
-        } else if (result.verdict() != Verdict.VIOLATED || result.property().orElse("").equals("assertion")) {
+        } else if (result.verdict() != Verdict.VIOLATED
+                || result.property().orElse("").equals("assertion")) {
             return "error";
         }
         return result.loop().isPresent() ? "violates liveness" : "violates safety";

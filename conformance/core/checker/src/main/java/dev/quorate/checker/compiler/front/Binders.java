@@ -8,17 +8,24 @@ import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.front.Meaning.Closure;
 import dev.quorate.checker.compiler.front.Meaning.Known;
+import dev.quorate.checker.compiler.syntax.Expression.Application;
 import dev.quorate.checker.compiler.syntax.Expression.Binder;
 import dev.quorate.checker.compiler.syntax.Expression.Bound;
 import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.syntax.Symbol.Name;
 import dev.quorate.checker.compiler.values.Values;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Translates quantifiers, CHOOSE, and the constructors of sets and functions. */
 final class Binders {
     private final Translator translator;
+
+    /** For a recursive function, its result for its own argument. */
+    private final Map<Routine, Meaning> ownResults = new HashMap<>();
 
     Binders(Translator translator) {
         this.translator = translator;
@@ -127,18 +134,55 @@ final class Binders {
     /** One result of a function, without building the others. */
     Term applied(Closure closure, Binder function, Term x, Where where, Place place) {
         Name self = function.self();
-        if (self == null) {
+        if (self == null && !ownResults.containsValue(closure)) {
             return resultInDomain(function, x, closure.scope, where, place);
         }
         Routine routine = closure.routines.get(where);
         if (routine == null) {
-            Slot parameter = new Slot(Slot.Kind.BOUND, self.name());
-            routine = new Routine(self.name(), List.of(parameter));
+            Slot parameter = slotFor(function.bounds().getFirst());
+            routine = new Routine(self == null ? parameter.name() : self.name(), List.of(parameter));
             closure.routines.put(where, routine);
-            Scope scope = closure.scope.anchoredAt(parameter).with(self, closure);
+            Scope scope = inside(closure, function, parameter);
             routine.finish(resultInDomain(function, Term.read(parameter), scope, where, function.place()));
         }
         return Term.strictCall(routine, List.of(x), place);
+    }
+
+    private static Scope inside(Closure closure, Binder function, Slot parameter) {
+        Scope scope = closure.scope.anchoredAt(parameter);
+        return function.self() == null ? scope : scope.with(function.self(), closure);
+    }
+
+    /**
+     * What {@code f[i]} is made of in {@code f[i \in S] == [j \in T |-> ... f[i][j - 1] ...]}. Building it would not end,
+     * so the inner function is recursive, too. Null for any other application.
+     */
+    @Nullable
+    Meaning ownResult(Closure closure, Meaning argument, Where where) {
+        Routine routine = closure.routines.get(where);
+        if (routine == null || !(closure.expression instanceof Binder function)) {
+            return null;
+        }
+        Slot parameter = routine.parameters().getFirst();
+        List<Meaning> items = Operators.items(translator, argument, where);
+        List<Bound> bounds = function.bounds();
+        if (items.size() != bounds.size()) {
+            return null;
+        }
+        Scope scope = inside(closure, function, parameter);
+        for (int i = 0; i < items.size(); i++) {
+            Name name = bounds.get(i).names().getFirst();
+            if (bounds.get(i).isTuple()
+                    || !(items.get(i) instanceof Closure item
+                            && item.expression instanceof Application use
+                            && use.operator().equals(name)
+                            && translator.value(item, where).reads().has(parameter))) {
+                return null;
+            }
+            scope = scope.with(name, item.scope.find(name));
+        }
+        Closure result = new Closure(function.body(), scope);
+        return ownResults.computeIfAbsent(routine, _ -> translator.unfolder.unfold(result, where));
     }
 
     private Term resultInDomain(Binder function, Term x, Scope scope, Where where, Place place) {
