@@ -2,10 +2,8 @@ package dev.quorate.checker.engine;
 
 import dev.quorate.checker.compiler.code.Slot;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** The body of an action, as far as it makes choices. The numbers are terms of a {@link Frame}. */
-@NullMarked
 sealed interface Choice {
     /** A formula that makes none. */
     record None(int formula) implements Choice {}
@@ -17,7 +15,7 @@ sealed interface Choice {
     /** An IF or a CASE. The last arm has no condition. */
     record Arms(List<Integer> conditions, List<Choice> arms) implements Choice {}
 
-    /** @param values one term for each name, which reads the slot */
+    /** A quantifier. The value of each of its names is a term that reads the slot. */
     record Exists(Slot slot, int set, List<String> names, List<Integer> values, Choice body) implements Choice {}
 
     /** {@code x' \in set}. */

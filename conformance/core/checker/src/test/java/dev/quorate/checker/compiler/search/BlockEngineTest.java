@@ -224,6 +224,21 @@ class BlockEngineTest {
         assertTrue(why.startsWith(reason), why);
     }
 
+    /** The file is read while the spec is translated, so the terms have only a constant. */
+    @Test
+    void aConstantFromAFileIsRefused() throws IOException {
+        Path file = Files.writeString(folder.resolve("start.json"), "1");
+        Model model = model("""
+                INSTANCE Json
+                VARIABLE x
+                Start == JsonDeserialize("%s")
+                Init == x = Start
+                Next == x' = x
+                """.formatted(file), "");
+        String why = assertThrows(Refusal.class, () -> open(model)).getMessage();
+        assertTrue(why.startsWith("it reads a file"), why);
+    }
+
     @Test
     void whatIsPrintedBeforeTheFirstStepIsKept() throws IOException {
         BlockEngine engine =
@@ -240,6 +255,15 @@ class BlockEngineTest {
         Ending ending = engine.expand(1, all(begin(engine, 100).getFirst()), 100, _ -> {})
                 .orElseThrow();
         assertEquals(List.of(1L, Cause.INVARIANT), List.of(ending.position(), ending.cause()));
+    }
+
+    @Test
+    void aDeadlockEndsTheSearchInTheNextLevel() throws IOException {
+        BlockEngine engine = open(model("VARIABLE x\nInit == x = 0\nNext == x > 0 /\\ x' = x", ""));
+        List<Chunk> levels = begin(engine, 100);
+        assertEquals(Optional.empty(), engine.expand(1, all(levels.getLast()), 100, levels::add));
+        Optional<Ending> ending = engine.expand(2, all(levels.getLast()), 100, levels::add);
+        assertEquals(Cause.DEADLOCK, ending.orElseThrow().cause());
     }
 
     /** An executor or a continued search may begin with a model that was the driver's second. */
