@@ -9,7 +9,7 @@
 (* Chamayou, N. Crooks, "Smart Casual Verification of the Confidential     *)
 (* Consortium Framework" (NSDI 2025).                                      *)
 (*                                                                         *)
-(* `./quorate conform raft LOG` asks TLC for the possible successors       *)
+(* `./quorate conform raft LOG` computes the possible successors           *)
 (* (TraceNext), and then checks which of them fit the line (Logged).  If   *)
 (* none fits, it shows them as the states that the spec allows.  Plain TLC *)
 (* does the same for a short log, with TraceRaftPlain.cfg.                 *)

@@ -166,7 +166,11 @@ public final class StepRecorder {
         return all.stream().filter(each -> !some.contains(each)).collect(Collectors.toSet());
     }
 
-    /** @throws BadInputException if there is no such node */
+    /**
+     * The state of one node.
+     *
+     * @throws BadInputException if there is no such node
+     */
     public static Value stateOf(Value node, Map<Value, Value> nodes) {
         return Optional.ofNullable(nodes.get(node))
                 .orElseThrow(() -> new BadInputException(node + " is not in the domain of nodes"));

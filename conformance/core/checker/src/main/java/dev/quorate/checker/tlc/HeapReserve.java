@@ -41,19 +41,6 @@ public final class HeapReserve {
         }
     }
 
-    /** Makes a part of this thread's work give way on another thread, too. */
-    public static Runnable sharedWith(Runnable part) {
-        SoftReference<byte[]> own = OWN.get();
-        return () -> {
-            OWN.set(own);
-            try {
-                part.run();
-            } finally {
-                OWN.remove();
-            }
-        };
-    }
-
     /** Ends the work of this thread, if it must give way. */
     static void check() {
         if (wasRenewed || isGone(LATEST.get())) {

@@ -179,7 +179,7 @@ public final class ProtocolLayers {
                 .map(found -> new BugFinding(CoreLayer.CONFORM, model.id(), event(found) + ": " + field(found)));
     }
 
-    /** Searches a model for its steps; with TLC, if the engine refuses it. */
+    /** Searches a model for its steps. */
     Search search(Model model, StepChecker code) {
         return checks.steps(model, code.kind(), line -> {});
     }
@@ -266,7 +266,7 @@ public final class ProtocolLayers {
                         violation.property()));
     }
 
-    /** Has TLC check the log of a cluster under faults. */
+    /** Checks the log of a cluster under faults. */
     Optional<BugFinding> validate(KnownBug bug) {
         return BugSimulation.of(bug).stream()
                 .flatMap(simulation -> validate(bug, simulation).stream())

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "With traces, or folders of traces: checks that the Java code follows them.",
             "With logs: checks that a running system has behaved as SPEC allows. Several",
             "logs, one per process, are merged by their vector clocks.",
-            "Logs are always checked by the bundled TLC, not by that of --tla2tools."
+            "Logs are always checked by the compiler, not by the TLC of --tla2tools."
         })
 final class ConformCommand implements Callable<Integer> {
     @Mixin
@@ -64,7 +64,7 @@ final class ConformCommand implements Callable<Integer> {
             UnusedOptions.refuse(command, "with logs", "--size", "--output", "--workers", "--engine", "--shard");
             UnusedOptions.refuse(
                     command,
-                    "with logs, which only the bundled TLC can check. For more modules, use --library",
+                    "with logs, which only the compiler can check. For more modules, use --library",
                     "--tla2tools");
             return Logs.check(names.get(0), paths.subList(1, paths.size()), inputs.run());
         } else if (!names.isEmpty() && !isName(names.get(0))) {

@@ -66,7 +66,7 @@ public final class Inputs {
             names = "--engine",
             paramLabel = "NAME",
             defaultValue = "steps",
-            description = "steps: Quorate's engine, which evaluates each local step once. tlc: TLC alone."
+            description = "steps: Quorate's compiler. tlc: TLC, whose pass the compiler must confirm."
                     + " both: both, and their results must be equal."
                     + " Default: ${DEFAULT-VALUE}.")
     private Engine engine;
@@ -211,7 +211,7 @@ public final class Inputs {
 
     Checks checks(List<Path> library, TlcOptions tlc) {
         if (!tlc.jars().isEmpty() && engine != Engine.TLC) {
-            UnusedOptions.refuse(command, "with --tla2tools, because the engine needs the bundled TLC", "--engine");
+            UnusedOptions.refuse(command, "with --tla2tools, because that TLC searches alone", "--engine");
         }
         Checks checks = new Checks(library, tlc, output, engine);
         if (engine == Engine.BOTH) {

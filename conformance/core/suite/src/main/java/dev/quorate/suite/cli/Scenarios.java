@@ -32,7 +32,7 @@ final class Scenarios {
     @Option(names = "--record", description = "Write what happens into the file, after each line.")
     private boolean record;
 
-    @Option(names = "--tlc", description = "Also let TLC check that the spec allows every step.")
+    @Option(names = "--tlc", description = "Also check that the spec allows every step.")
     private boolean tlc;
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Save the scenario as a trace.")
@@ -84,7 +84,7 @@ final class Scenarios {
             problems.addAll(refused);
             if (refused.isEmpty()) {
                 // The output stays a scenario.
-                Console.error("TLC: the spec allows every step");
+                Console.error("the spec allows every step");
             }
         }
         problems.forEach(Console::error);

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /**
  * Simulates protocols for {@code quorate verify}: each once with many steps, and once with fewer steps and a log that
- * TLC checks.
+ * the spec must explain.
  */
 final class SimulationTasks {
     private static final int NODES = 5;
@@ -61,10 +61,7 @@ final class SimulationTasks {
         for (Binding<?, ?, ?> binding : protocols) {
             stored(binding).results().ifPresentOrElse(known -> tasks.add(() -> known), () -> changed.add(binding));
         }
-        // One log after the other, so that the JVM compiles only one copy of TLC.
-        tasks.add(() -> changed.stream()
-                .flatMap(binding -> joined(binding, logged(binding)).stream())
-                .toList());
+        changed.forEach(binding -> tasks.add(() -> joined(binding, logged(binding))));
         changed.forEach(binding ->
                 tasks.add(() -> joined(binding, simulate(binding, SEED + 1, STEPS, Optional.empty()))));
         return tasks;
@@ -96,7 +93,7 @@ final class SimulationTasks {
                     List.of(log),
                     checks.library(),
                     checks.tlc(),
-                    progress("TLC checks a log of ", binding));
+                    progress("checking a log of ", binding));
             Path copy = UnexplainedLog.file(checks.output(), binding.spec());
             Result explained = ResultOf.log(validation, UnexplainedLog.copy(log, copy, validation));
             Files.delete(log);

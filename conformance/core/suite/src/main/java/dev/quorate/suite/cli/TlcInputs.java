@@ -35,7 +35,7 @@ public final class TlcInputs {
             names = "-D",
             paramLabel = "NAME=VALUE",
             mapFallbackValue = "",
-            description = "A property for the JVM in which TLC runs. TLC then searches instead of the engine.")
+            description = "A property that the spec or TLC can read.")
     private Map<String, String> properties = new TreeMap<>();
 
     @Option(

@@ -89,7 +89,7 @@ final class VerifyCommand implements Callable<Integer> {
             console.line("Further models, which need a larger --size: %d.", larger);
         }
         if (!checks.tlc().jars().isEmpty()) {
-            console.line("The logs of the simulations are checked with the bundled TLC, not with that of --tla2tools.");
+            console.line("The logs of the simulations are checked by the compiler, not by the TLC of --tla2tools.");
         }
         List<Model> confirmed =
                 toConfirm(all, checks).stream().filter(models::contains).toList();

@@ -74,7 +74,7 @@ final class WalkSearch {
                 runs,
                 result.seconds(),
                 spec.isPresent()
-                        ? "TLC confirmed the beginning of %,d".formatted(confirmed)
+                        ? "the spec allows the beginning of %,d".formatted(confirmed)
                         : "only in Java, because there is no Walk%s.cfg"
                                 .formatted(walks.binding().module()),
                 status.word());
@@ -96,7 +96,7 @@ final class WalkSearch {
             problems.add(walks.explain(number, spec, Inputs.ownOutput()).toString());
             status = Status.FAILED;
         } else if (isSample && spec.isPresent()) {
-            console.progress("TLC follows run %,d".formatted(number));
+            console.progress("comparing the spec with run %,d".formatted(number));
             WalkSpec.Answer answer = spec.get().follow(walk.beginning());
             answer.problem()
                     .ifPresentOrElse(

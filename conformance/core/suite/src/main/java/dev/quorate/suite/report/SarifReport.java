@@ -21,7 +21,7 @@ final class SarifReport {
             "model", "A model has the expected result.",
             "conformance", "The Java code does what the spec does.",
             "proof", "The proof holds for any size.",
-            "simulation", "The properties hold in simulations, and TLC explains their logs.",
+            "simulation", "The properties hold in simulations, and the specs explain their logs.",
             "trace", "The Java code follows the committed traces."));
 
     private final Verification run;

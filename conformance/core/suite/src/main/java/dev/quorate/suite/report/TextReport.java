@@ -35,7 +35,7 @@ public final class TextReport {
             case TRACE -> lines.add(result.fact("file") + "  " + (result.passed() ? result.fact("found") : status));
             case SIMULATION ->
                 lines.add(format(
-                        "%s  %,7d steps simulated with faults, %,6d lines of a log explained by TLC   %s%s",
+                        "%s  %,7d steps simulated with faults, %,6d lines of a log explained   %s%s",
                         name, result.count("steps"), result.count("explained"), status, unchanged(result)));
             case LOG ->
                 lines.add(format(

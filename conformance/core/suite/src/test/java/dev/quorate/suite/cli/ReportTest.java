@@ -108,7 +108,7 @@ class ReportTest {
                         "--output=" + folder,
                         "--report=" + folder.resolve("report"))
                 .assertEnds(
-                        0, "confirms the engine on basic-paxos/one-acceptor", "lines of a log explained by TLC   ok");
+                        0, "confirms the engine on basic-paxos/one-acceptor", "lines of a log explained   ok");
         String index = Files.readString(folder.resolve("report/index.html"));
         // The steps of both simulations, which heal their clusters at the end.
         assertTrue(index.matches("(?s).*>\\d\\d,\\d{3}<.*"), index);

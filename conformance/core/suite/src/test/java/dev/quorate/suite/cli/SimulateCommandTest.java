@@ -191,7 +191,7 @@ class SimulateCommandTest {
         assertEnds(
                 0,
                 run("simulate", "raft-complete", "--walk", "--seed", "1", "--run", "2", "--run-steps", "50"),
-                "TLC confirmed the beginning of 1: ok");
+                "the spec allows the beginning of 1: ok");
         assertEnds(0, run("simulate", "raft", "--walk", "--seed", "1", "--steps", "1"), "only in Java");
     }
 

@@ -250,7 +250,7 @@ class WrongVerdictsTest {
                 folder.resolve("specs"), Repository.ROOT.resolve("specs").toAbsolutePath());
         AtomicFile.write(folder.resolve(name), refused);
         Run.of("check", "raft-complete/no-check-quorum", "--write-traces", "--home", folder.toString())
-                .assertEnds(0, "which TLC's loop leaves out");
+                .assertEnds(0, "which the new loop leaves out");
         assertEquals(refused, Files.readString(folder.resolve(name)));
     }
 

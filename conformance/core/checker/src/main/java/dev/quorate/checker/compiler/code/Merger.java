@@ -15,6 +15,7 @@ final class Merger {
     private record Form(Op op, int number, @Nullable Object target, List<Slot> slots, List<Term> operands) {
         // The generated methods take long to link.
         @Override
+        @SuppressWarnings("ReferenceEquality") // Two targets are never interchangeable.
         public boolean equals(Object other) {
             return other instanceof Form form
                     && op == form.op
@@ -26,7 +27,7 @@ final class Merger {
 
         @Override
         public int hashCode() {
-            return ((op.ordinal() * 31 + number) * 31 + System.identityHashCode(target) + slots.hashCode()) * 31
+            return ((op.hashCode() * 31 + number) * 31 + System.identityHashCode(target) + slots.hashCode()) * 31
                     + operands.hashCode();
         }
     }

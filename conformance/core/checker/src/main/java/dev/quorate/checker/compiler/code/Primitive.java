@@ -81,6 +81,7 @@ public enum Primitive {
         /** The operands are pushed, and the method gets the height of the stack before them. */
         STACK(1, int.class);
 
+        @SuppressWarnings("ImmutableEnumChecker") // It is immutable.
         final MethodType type;
 
         Form(int operands, Class<?> result) {

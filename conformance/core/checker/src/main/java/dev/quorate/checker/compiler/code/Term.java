@@ -110,7 +110,11 @@ public final class Term {
         return new Term(Op.PRIMITIVE, 0, primitive, List.of(), List.of(operands), place);
     }
 
-    /** @param marks what it does besides computing a value from its operands */
+    /**
+     * A call of Java code.
+     *
+     * @param marks what it does besides computing a value from its operands
+     */
     public static Term host(Host host, List<Slot> marks, List<Term> operands, Place place) {
         return new Term(Op.HOST, 0, host, marks, operands, place);
     }
@@ -175,7 +179,11 @@ public final class Term {
         return of(Op.ALL, List.of(slot), place, set, body);
     }
 
-    /** @param isStrict whether it evaluates the body for all elements */
+    /**
+     * Whether the body holds for some element of the set.
+     *
+     * @param isStrict whether it evaluates the body for all elements
+     */
     public static Term some(Slot slot, Term set, Term body, boolean isStrict, Place place) {
         return of(isStrict ? Op.ANY : Op.SOME, List.of(slot), place, set, body);
     }
@@ -188,7 +196,11 @@ public final class Term {
         return of(Op.FILTER, List.of(slot), place, set, body);
     }
 
-    /** @param collector takes the results from the stack */
+    /**
+     * One value from the results of the body for all elements.
+     *
+     * @param collector takes the results from the stack
+     */
     public static Term map(Primitive collector, Slot slot, Term set, Term body, Place place) {
         return new Term(Op.MAP, 0, collector, List.of(slot), List.of(set, body), place);
     }
@@ -224,7 +236,11 @@ public final class Term {
         return !isLeaf() || (op == Op.READ && slots.getFirst().mayBeEmpty());
     }
 
-    /** @param isNamed whether it is an argument or a LET. Then it is not repeated in a loop, either */
+    /**
+     * An effect that happens once for each value of the anchor.
+     *
+     * @param isNamed whether it is an argument or a LET. Then it is not repeated in a loop, either
+     */
     public static Term once(Slot anchor, Term effect, boolean isNamed) {
         return effect.op == Op.ONCE && (!isNamed || effect.number == 1)
                 ? effect
@@ -235,7 +251,11 @@ public final class Term {
         return of(Op.ASSIGN, List.of(variable, Slot.ASSIGNS), place, value, then);
     }
 
-    /** @param assignsOthers whether the action also assigns variables that are not among these */
+    /**
+     * An action for which these variables have no values yet.
+     *
+     * @param assignsOthers whether the action also assigns variables that are not among these
+     */
     public static Term fresh(List<Slot> variables, Term action, boolean assignsOthers) {
         return new Term(Op.FRESH, assignsOthers ? 1 : 0, null, variables, List.of(action), Place.NOWHERE);
     }

@@ -59,7 +59,10 @@ record Actions(Translator translator, Where where, State target) {
             case Invocation call -> of(call);
             case Closure closure when closure.expression instanceof Binder binder && Binders.isQuantifier(binder) ->
                 quantified(binder, Binders.loops(binder), closure.scope, closure.scope);
-            default -> translator.unfolder.step(meaning, where) instanceof Meaning next ? of(next) : test(meaning);
+            default -> {
+Meaning next = translator.unfolder.step(meaning, where);
+yield next == null ? test(meaning) : of(next);
+}
         });
     }
 
@@ -109,7 +112,10 @@ record Actions(Translator translator, Where where, State target) {
             case "$IfThenElse" -> choice(use.value(0), form.argument(1), () -> of(form.argument(2)), place);
             case "=>" -> choice(use.value(0), form.argument(1), () -> new Test(Term.TRUE), place);
             case "$Case" -> cases(use, 0);
-            case "=" -> variable(use.value(0)) instanceof Slot x ? new Action.Assign(x, use.value(1), place) : test(form);
+            case "=" -> {
+Slot x = variable(use.value(0));
+yield x == null ? test(form) : new Action.Assign(x, use.value(1), place);
+}
             case "\\in", "\\subseteq" -> {
                 Slot x = variable(use.value(0));
                 if (x == null) {
@@ -158,8 +164,8 @@ record Actions(Translator translator, Where where, State target) {
     private Action unchanged(Form form, Meaning expression) {
         List<Action> parts = new ArrayList<>();
         for (Meaning item : Operators.items(translator, expression, where.primed())) {
-            parts.add(
-                    variable(translator.value(item, where.primed())) instanceof Slot x
+            Slot x = variable(translator.value(item, where.primed()));
+parts.add(x != null
                             ? new Action.Assign(x, translator.value(item, where), form.place)
                             : test(form.with("UNCHANGED", item)));
         }

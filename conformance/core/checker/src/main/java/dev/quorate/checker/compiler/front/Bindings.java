@@ -114,8 +114,7 @@ final class Bindings {
             Table table = bindings.get(key) instanceof Table known ? known : new Table(name, new LinkedHashMap<>());
             if (assignment.arguments().size() != arity(symbol) && !assignment.arguments().isEmpty()) {
                 throw configuration.error(name + " takes " + arity(symbol) + " arguments");
-            } else if (table.results.put(assignment.arguments(), assignment.value()) instanceof Value earlier
-                    && !earlier.equals(assignment.value())) {
+            } else if (!table.results.computeIfAbsent(assignment.arguments(), _ -> assignment.value()).equals(assignment.value())) {
                 throw configuration.error(name + " is assigned two different values");
             }
             bindings.put(key, table);

@@ -46,7 +46,7 @@ public final class Coverage {
     }
 
     private void add(Action action, IntPredicate hasFired, Set<String> names) {
-        if (action instanceof Named named && numbers.get(bodyOf(named)) instanceof Integer number && !hasFired.test(number)) {
+        if (action instanceof Named named && numbers.containsKey(bodyOf(named)) && !hasFired.test(numbers.get(bodyOf(named)))) {
             names.add(named.definition().name());
         } else {
             action.parts().forEach(part -> add(part, hasFired, names));

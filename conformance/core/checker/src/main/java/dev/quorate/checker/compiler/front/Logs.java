@@ -149,7 +149,8 @@ public final class Logs {
     }
 
     private synchronized void note(int kind, Taken taken) {
-        if (!(furthest[kind] instanceof Taken known && known.index >= taken.index)) {
+        Taken known = furthest[kind];
+if (known == null || known.index < taken.index) {
             furthest[kind] = taken;
         }
     }

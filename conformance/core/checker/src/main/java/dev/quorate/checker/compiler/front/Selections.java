@@ -23,7 +23,8 @@ record Selections(Translator translator, Where where) {
             return own != null && isFunction(own) ? own : shape;
         }
         Term wanted = translator.value(form.argument(1), where);
-        return item(whole, wanted) instanceof Meaning item ? shape(item) : shape;
+        Meaning item = item(whole, wanted);
+return item == null ? shape : shape(item);
     }
 
     private static boolean isSelection(Form form) {

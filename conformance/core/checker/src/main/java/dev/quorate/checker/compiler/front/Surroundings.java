@@ -46,7 +46,11 @@ public final class Surroundings {
         isSimulation = true;
     }
 
-    /** @param path gives the states before the one that is being checked or expanded, and that one, in one array */
+    /**
+     * Lets the spec ask about a search.
+     *
+     * @param path gives the states before the one that is being checked or expanded, and that one, in one array
+     */
     public void watch(Supplier<Figures> counts, Supplier<int[]> path) {
         figures = counts;
         trace = path;

@@ -62,7 +62,7 @@ record Temporal(Translator translator, Where step) {
         }
         List<Meaning> all = new ArrayList<>();
         parts.forEach(part -> all.addAll(translator.deeper(() -> conjuncts(part))));
-        return all;
+        return List.copyOf(all);
     }
 
     /** The body of a quantifier, for each choice of values. */

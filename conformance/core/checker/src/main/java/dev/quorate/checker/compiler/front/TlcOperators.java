@@ -45,7 +45,7 @@ final class TlcOperators {
                         Slot.STATEFUL);
             case "TLCExt!Trace" -> trace(use);
             case "TLCExt!TLCFP" ->
-                use.host((values, x) -> Numbers.of(values, (int) values.hash(Listing.settled(values, x[0]))));
+                use.host((values, x) -> Numbers.of(values, Long.hashCode(values.hash(Listing.settled(values, x[0])))));
             case "RandomElement" ->
                 use.host((values, x) -> Samples.element(values, surroundings.random(), x[0]), Slot.RANDOM);
             case "RandomSubset" ->

@@ -37,10 +37,20 @@ public final class Translation {
         INITIAL_PROPERTIES,
         STEP_PROPERTIES,
         /** The VIEW, unless it only selects variables. */
-        VIEW
+        VIEW;
+
+        /** Its number among the roots of a program. */
+        @SuppressWarnings("EnumOrdinal") // The roots are in this order.
+        public int index() {
+            return ordinal();
+        }
     }
 
-    /** @param isInvariant whether it is about each single state */
+    /**
+     * An invariant or a property, by its name in the configuration.
+     *
+     * @param isInvariant whether it is about each single state
+     */
     public record Check(String name, boolean isInvariant) {}
 
     private final Spec spec;
@@ -56,7 +66,11 @@ public final class Translation {
     private final List<Meaning> invariants = new ArrayList<>();
     private int[] shown;
 
-    /** @param check its number, counted from 1 */
+    /**
+     * A part of a check.
+     *
+     * @param check its number, counted from 1
+     */
     public record Conjunct(int check, Term formula) {}
 
     /**
@@ -156,7 +170,8 @@ public final class Translation {
 
     /** Whether a root is anything but a constant that lets all pass. */
     public boolean has(Root root) {
-        return roots.get(root) instanceof Term term && !term.is(Values.TRUE) && !term.is(Values.small(0));
+        Term term = roots.getOrDefault(root, Term.TRUE);
+return !term.is(Values.TRUE) && !term.is(Values.small(0));
     }
 
     /** Whether some term of the search or of liveness reads a slot, or has a mark. */

@@ -97,7 +97,9 @@ final class Unfolder {
     private Meaning meaningOf(Expression argument, Scope scope) {
         if (!(argument instanceof Expression.OperatorArgument(Symbol symbol))) {
             return new Closure(argument, scope);
-        } else if (symbol instanceof Name name && scope.find(name) instanceof Meaning passed) {
+        }
+Meaning passed = symbol instanceof Name name ? scope.find(name) : null;
+if (passed != null) {
             return passed;
         }
         return new Operator(symbol, symbol instanceof Definition definition ? scope.home(definition.free()) : root);
@@ -143,7 +145,8 @@ final class Unfolder {
     }
 
     private Meaning apply(Symbol symbol, Scope scope, List<Meaning> arguments, Place place, Scope caller) {
-        if (symbol instanceof Name name && scope.find(name) instanceof Meaning meaning) {
+        Meaning meaning = symbol instanceof Name name ? scope.find(name) : null;
+if (meaning != null) {
             return apply(meaning, arguments, place, caller);
         }
         return switch (bindings.of(symbol)) {
@@ -173,7 +176,8 @@ final class Unfolder {
     }
 
     private Meaning lookUp(Map<List<Value>, Value> results, List<Meaning> arguments, Place place, Scope caller) {
-        if (results.get(List.of()) instanceof Value plain) {
+        Value plain = results.get(List.of());
+if (plain != null) {
             return new Known(Term.constant(Trees.valueOf(values, plain)));
         }
         Map<Value, Value> table = new HashMap<>();

@@ -53,10 +53,10 @@ final class FairComponents {
         }
         for (Fairness each : fairness) {
             Edges request = product.where(atoms.of(each.request()));
-            if (each.response().equals(Formula.FALSE)) {
+            if (each.response().equals(Formula.Or.FALSE)) {
                 neverAllowed.add(request);
             } else {
-                demands.add(new Demand(each.request().equals(Formula.TRUE) ? null : request, product.where(atoms.of(each.response()))));
+                demands.add(new Demand(each.request().equals(Formula.And.TRUE) ? null : request, product.where(atoms.of(each.response()))));
             }
         }
     }
@@ -175,7 +175,8 @@ final class FairComponents {
             Demand demand = demands.get(i);
             if (has(component, demand.response)) {
                 continue;
-            } else if (demand.request == null) {
+}
+if (demand.request == null) {
                 Collections.swap(demands, 0, i);
                 return false;
             } else if (has(component, demand.request)) {

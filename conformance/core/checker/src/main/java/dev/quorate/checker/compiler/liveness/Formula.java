@@ -7,33 +7,34 @@ import java.util.List;
 
 /** A temporal formula in which only atoms are negated. An atom is about a state, or about the step from there. */
 public sealed interface Formula {
-    Formula TRUE = new And(List.of());
-    Formula FALSE = new Or(List.of());
-
     record Atom(Term term, boolean isTrue) implements Formula {}
 
-    record And(List<Formula> parts) implements Formula {}
+    record And(List<Formula> parts) implements Formula {
+static final Formula TRUE = new And(List.of());
+}
 
-    record Or(List<Formula> parts) implements Formula {}
+    record Or(List<Formula> parts) implements Formula {
+static final Formula FALSE = new Or(List.of());
+}
 
     record Always(Formula part) implements Formula {}
 
     record Eventually(Formula part) implements Formula {}
 
     static Formula of(Term term) {
-        return term.is(Values.TRUE) ? TRUE : term.is(Values.FALSE) ? FALSE : new Atom(term, true);
+        return term.is(Values.TRUE) ? And.TRUE : term.is(Values.FALSE) ? Or.FALSE : new Atom(term, true);
     }
 
     static Formula and(List<Formula> parts) {
         List<Formula> all = new ArrayList<>();
         parts.forEach(part -> all.addAll(part.conjuncts()));
-        return all.contains(FALSE) ? FALSE : all.size() == 1 ? all.getFirst() : new And(all);
+        return all.contains(Or.FALSE) ? Or.FALSE : all.size() == 1 ? all.getFirst() : new And(all);
     }
 
     static Formula or(List<Formula> parts) {
         List<Formula> all = new ArrayList<>();
         parts.forEach(part -> all.addAll(part.disjuncts()));
-        return all.contains(TRUE) ? TRUE : all.size() == 1 ? all.getFirst() : new Or(all);
+        return all.contains(And.TRUE) ? And.TRUE : all.size() == 1 ? all.getFirst() : new Or(all);
     }
 
     default Formula always() {
@@ -48,7 +49,7 @@ public sealed interface Formula {
     }
 
     private boolean isConstant() {
-        return equals(TRUE) || equals(FALSE);
+        return equals(And.TRUE) || equals(Or.FALSE);
     }
 
     /** Whether no finite beginning of a behaviour matters, as for fairness. */

@@ -57,7 +57,7 @@ public final class Liveness {
         prepare();
         return spec.conjuncts().stream().allMatch(part -> Fairness.of(part).isPresent())
                 ? !onFairCycle.isEmpty()
-                : satisfying(Formula.TRUE).isPresent();
+                : satisfying(Formula.And.TRUE).isPresent();
     }
 
     /** A fair behaviour that violates a property. */
@@ -74,7 +74,7 @@ public final class Liveness {
 
     private void prepare() {
         if (!isPrepared) {
-            Product product = new Product(graph, new Tableau(Formula.TRUE), atoms);
+            Product product = new Product(graph, new Tableau(Formula.And.TRUE), atoms);
             new FairComponents(product, fairnessIn(spec), atoms)
                     .find(IntArrayList.wrap(IntStream.range(0, graph.size()).toArray()), component -> mark(component, onFairCycle));
             isPrepared = true;

@@ -50,7 +50,7 @@ final class Tableau {
         numberOf(new LinkedHashSet<>(formula.conjuncts()));
         for (int node = 0; node < nodes.size(); node++) {
             Set<Move> found = new LinkedHashSet<>();
-            expand(new Draft(new ArrayList<>(nodes.get(node)), Set.of(), List.of(), Set.of(), Set.of()).with(Formula.TRUE), found);
+            expand(new Draft(new ArrayList<>(nodes.get(node)), Set.of(), List.of(), Set.of(), Set.of()).with(Formula.And.TRUE), found);
             moves.add(List.copyOf(found));
         }
     }
@@ -71,7 +71,8 @@ final class Tableau {
             Formula formula = draft.open.removeFirst();
             if (!draft.seen.add(formula)) {
                 continue;
-            } else if (!formula.isTemporal()) {
+}
+if (!formula.isTemporal()) {
                 draft.label.add(formula);
             } else if (formula instanceof Formula.And) {
                 draft.open.addAll(formula.parts());

@@ -115,7 +115,8 @@ final class BreadthFirst {
                 }
             }
         }
-        if (graph.ending() instanceof Ending ending) {
+        Ending ending = graph.ending();
+if (ending != null) {
             return Optional.of(selfCheck.confirmed(found(ending)));
         }
         return isCutShort() && !surroundings.isExiting() ? Optional.empty() : cycles.findInAll();

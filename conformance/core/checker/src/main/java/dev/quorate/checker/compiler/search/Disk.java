@@ -21,6 +21,7 @@ final class Disk implements AutoCloseable {
     record Area(MemorySegment memory, Arena arena) {}
 
     /** An area full of zeros. */
+    @SuppressWarnings("MustBeClosedChecker") // The area keeps the arena, and this object closes it.
     synchronized Area allocate(long bytes) {
         try (FileChannel file = FileChannel.open(Files.createTempFile("quorate-", ".states"), READ, WRITE, DELETE_ON_CLOSE)) {
             Arena arena = Arena.ofShared();

@@ -37,7 +37,7 @@ public final class Identity {
     /** The fingerprint of a machine's next state. It is never 0. */
     public long ofNext(Machine machine) {
         if (hasView) {
-            set(0, Listing.settled(values, machine.run(Root.VIEW.ordinal())));
+            set(0, Listing.settled(values, machine.run(Root.VIEW.index())));
         }
         for (int i = 0; i < shown.length; i++) {
             set(i, machine.next(shown[i]));

@@ -53,7 +53,11 @@ public record ModelChecker(Model model, List<Path> library, TlcOptions tlc, Opti
         return new ModelChecker(model, library, tlc, others, printer);
     }
 
-    /** @throws EngineError if the two back ends disagree */
+    /**
+     * The verdict.
+     *
+     * @throws EngineError if the two back ends disagree
+     */
     public TlcResult check() {
         return search(Optional.empty()).result();
     }

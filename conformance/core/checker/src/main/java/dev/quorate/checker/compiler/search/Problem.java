@@ -14,7 +14,11 @@ public sealed interface Problem {
     /** An evaluation has failed. */
     record Failed(Failure failure) implements Problem {}
 
-    /** @param loop the index of the state that follows the last one */
+    /**
+     * A fair cycle that violates a property.
+     *
+     * @param loop the index of the state that follows the last one
+     */
     record Cycle(String property, int loop) implements Problem {}
 
     /**
@@ -24,7 +28,11 @@ public sealed interface Problem {
      */
     record Found(Problem problem, List<int[]> trace, boolean isInStep) {}
 
-    /** @param thrown a failure, or an overflow of the stack */
+    /**
+     * The problem of an evaluation that has not ended.
+     *
+     * @param thrown a failure, or an overflow of the stack
+     */
     static Failed of(Throwable thrown) {
         return new Failed(thrown instanceof Failure failure ? failure : Machine.tooDeep());
     }

@@ -75,7 +75,7 @@ final class SelfCheck {
                     digest[0] = Hashes.key(digest[0], value);
                 }
                 boolean isWithin = steps.isWithin();
-                int view = isWithin ? Listing.settled(values, steps.machine.run(Root.VIEW.ordinal())) : 0;
+                int view = isWithin ? Listing.settled(values, steps.machine.run(Root.VIEW.index())) : 0;
                 digest[0] = Hashes.key(Hashes.key(digest[0], view), String.valueOf(steps.checkAll()).hashCode());
                 return true;
             });
@@ -137,7 +137,7 @@ final class SelfCheck {
     private static @Nullable Problem check(Steps steps, Problem expected) {
         steps.machine.beginStep(Variables.ALL);
         if (steps.isWithin()) {
-            steps.machine.run(Root.VIEW.ordinal());
+            steps.machine.run(Root.VIEW.index());
         }
         Problem ofState = steps.checkState();
         return expected.equals(ofState) ? ofState : steps.checkStep();

@@ -66,7 +66,7 @@ final class Simulation {
         program = model.program(Program.Mode.TIERED, branches.stream().map(Branch::successors).toList());
         steps = new Steps(model, program, values);
         if (branches.stream().mapToDouble(this::countChoices).sum() > MOST_CHOICES) {
-            choices.add(new Choice(Root.NEXT.ordinal(), List.of(), new int[0]));
+            choices.add(new Choice(Root.NEXT.index(), List.of(), new int[0]));
         } else {
             for (int i = 0; i < branches.size(); i++) {
                 Map<Slot, Integer> sets = branches.get(i).choices();

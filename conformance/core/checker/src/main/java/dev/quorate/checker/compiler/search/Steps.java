@@ -28,7 +28,7 @@ public final class Steps {
         machine = program.newMachine(values);
         size = model.spec().variables().size();
         for (Root root : Root.values()) {
-            isPresent[root.ordinal()] = model.has(root);
+            isPresent[root.index()] = model.has(root);
         }
     }
 
@@ -40,7 +40,7 @@ public final class Steps {
     /** Runs the initial predicate or the next-state relation. The listener returns whether to go on. */
     public void generate(BooleanSupplier listener) {
         machine.onSuccessor(listener);
-        machine.run((isInitial ? Root.INIT : Root.NEXT).ordinal());
+        machine.run((isInitial ? Root.INIT : Root.NEXT).index());
     }
 
     /** The successor of a state that has this position among all, counted from 0. */
@@ -96,12 +96,12 @@ public final class Steps {
 
     /** Whether the step satisfies the constraints. */
     public boolean isWithin() {
-        int root = (isInitial ? Root.STATE_IS_WITHIN : Root.STEP_IS_WITHIN).ordinal();
+        int root = (isInitial ? Root.STATE_IS_WITHIN : Root.STEP_IS_WITHIN).index();
         return !isPresent[root] || machine.holds(root);
     }
 
     public boolean hasInvariants() {
-        return isPresent[Root.INVARIANTS.ordinal()];
+        return isPresent[Root.INVARIANTS.index()];
     }
 
     /** The first invariant that the next state violates. */
@@ -121,7 +121,7 @@ public final class Steps {
     }
 
     private @Nullable Problem check(Root root) {
-        int violated = isPresent[root.ordinal()] ? machine.run(root.ordinal()) : Values.small(0);
+        int violated = isPresent[root.index()] ? machine.run(root.index()) : Values.small(0);
         return violated == Values.small(0) ? null : new Problem.Violation(model.check(violated));
     }
 }

@@ -27,7 +27,11 @@ public sealed interface Expression {
     /** {@code x \in S}, or {@code <<x, y>> \in S}. */
     record Bound(List<Name> names, boolean isTuple, Expression set) {}
 
-    /** @param mark is free in the definitions of this LET, which are found through their uses */
+    /**
+     * A LET.
+     *
+     * @param mark is free in the definitions of this LET, which are found through their uses
+     */
     record Let(Name mark, Expression body) implements Expression {}
 
     /** An expression of an instantiated module. All definitions of one instance share their list. */

@@ -71,7 +71,11 @@ public record Modules(
         Modules parse(ModuleFiles files, ModuleTexts texts);
     }
 
-    /** @throws BadInputException with the parser's messages */
+    /**
+     * Parses the root module, and those that it uses.
+     *
+     * @throws BadInputException with the parser's messages
+     */
     public static Modules read(ModuleFiles files, ModuleTexts texts) {
         Map<String, String> all = texts.all();
         SoftReference<Parsed> reference = KNOWN.get(files.rootName());

@@ -35,7 +35,11 @@ public final class Descriptions {
         return of(values, Kind.FUNCTIONS, domain, range);
     }
 
-    /** @param sets a record or a tuple */
+    /**
+     * A set of records, or a Cartesian product.
+     *
+     * @param sets a record or a tuple
+     */
     public static int product(Values values, int sets) {
         return values.of(Kind.PRODUCT, sets);
     }

@@ -41,6 +41,12 @@ public enum Kind {
     /** f, x and v of {@code [f EXCEPT ![x] = v]}. */
     EXCEPT;
 
+    /** The number that stands for it in the heap. */
+    @SuppressWarnings("EnumOrdinal") // No heap outlives its program.
+    int code() {
+        return ordinal();
+    }
+
     static final Kind[] ALL = values();
 
     /** Whether the parts are values, and not just bits. */

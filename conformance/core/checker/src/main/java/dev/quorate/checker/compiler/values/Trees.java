@@ -20,7 +20,11 @@ public final class Trees {
         this.values = values;
     }
 
-    /** @throws Failure if the value is infinite */
+    /**
+     * The value outside the heap.
+     *
+     * @throws Failure if the value is infinite
+     */
     public Value tree(int value) {
         int settled = Listing.settled(values, value);
         Value tree = known.get(values.hash(settled));
@@ -66,7 +70,11 @@ public final class Trees {
         return Arrays.stream(parts).mapToObj(this::tree).toList();
     }
 
-    /** @throws Failure if a number is too large, or if the elements of a set cannot be compared */
+    /**
+     * The value in the heap.
+     *
+     * @throws Failure if a number is too large, or if the elements of a set cannot be compared
+     */
     public static int valueOf(Values values, Value tree) {
         return switch (tree) {
             case Value.Int(long number) -> Numbers.of(values, number);

@@ -210,7 +210,7 @@ public final class Values {
     public int make(Kind kind, int start) {
         int size = height - start;
         int to = reserve(size);
-        long hash = Hashes.stir(kind.ordinal() + 1L);
+        long hash = Hashes.stir(kind.code() + 1L);
         int flag = kind.isDescription() ? HAS_DESCRIPTION : 0;
         boolean hasValues = kind.hasValues();
         for (int i = 0; i < size; i++) {
@@ -224,7 +224,7 @@ public final class Values {
             }
         }
         height = start;
-        return intern((size << SIZE_SHIFT) | flag | kind.ordinal(), hash, tagOf(kind));
+        return intern((size << SIZE_SHIFT) | flag | kind.code(), hash, tagOf(kind));
     }
 
     /** The value with these parts. */
