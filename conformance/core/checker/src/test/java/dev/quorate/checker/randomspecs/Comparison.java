@@ -32,8 +32,7 @@ record Comparison(String kind, long states, boolean hasError, String difference)
      * The bundled TLC fails for a count of 0 in a bag, which TLC 1.8 takes. Both fail for a key that is no number in an EXCEPT of a
      * function that they happen to hold as a tuple.
      */
-    private static final Pattern NEEDLESS_ERROR =
-            Pattern.compile("should be a bag|tuple to a non-integer argument");
+    private static final Pattern NEEDLESS_ERROR = Pattern.compile("should be a bag|tuple to a non-integer argument");
 
     static Comparison of(Model model) {
         try {

@@ -110,7 +110,11 @@ final class Binders {
     /** Whether an element has as many items as the bound has names. */
     Term fits(Bound bound, Term x, Place place) {
         return bound.isTuple()
-                ? translator.primitive(Primitive.HAS_LENGTH, place, x, translator.number(bound.names().size()))
+                ? translator.primitive(
+                        Primitive.HAS_LENGTH,
+                        place,
+                        x,
+                        translator.number(bound.names().size()))
                 : Term.TRUE;
     }
 
@@ -187,7 +191,8 @@ final class Binders {
 
     private Term resultInDomain(Binder function, Term x, Scope scope, Where where, Place place) {
         Term isDefined = function.bounds().size() == 1
-                ? Membership.of(translator, x, new Closure(function.bounds().getFirst().set(), scope), where, place)
+                ? Membership.of(
+                        translator, x, new Closure(function.bounds().getFirst().set(), scope), where, place)
                 : translator.primitive(Primitive.CONTAINS, place, x, domain(function, scope, where));
         Term outside = Translator.failure("%s is not in the domain of the function", place, x);
         return Term.ifThenElse(isDefined, result(function, x, scope, where), outside, place);

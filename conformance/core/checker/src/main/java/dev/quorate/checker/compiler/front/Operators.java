@@ -27,7 +27,9 @@ final class Operators {
             "Integers", names("Int -."),
             "Sequences", names("Seq Len \\o Append Head Tail SubSeq SelectSeq"),
             "FiniteSets", names("IsFiniteSet Cardinality"),
-            "TLC", names("Print PrintT Assert JavaTime TLCGet TLCSet :> @@ Permutations SortSeq RandomElement Any ToString TLCEval"),
+            "TLC",
+                    names(
+                            "Print PrintT Assert JavaTime TLCGet TLCSet :> @@ Permutations SortSeq RandomElement Any ToString TLCEval"),
             "Randomization", names("RandomSubset RandomSetOfSubsets RandomSubsetSet"));
 
     private Operators() {}
