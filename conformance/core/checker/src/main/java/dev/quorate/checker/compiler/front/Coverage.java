@@ -46,7 +46,8 @@ public final class Coverage {
     }
 
     private void add(Action action, IntPredicate hasFired, Set<String> names) {
-        if (action instanceof Named named && numbers.containsKey(bodyOf(named)) && !hasFired.test(numbers.get(bodyOf(named)))) {
+        Integer number = action instanceof Named named ? numbers.get(bodyOf(named)) : null;
+        if (action instanceof Named named && number != null && !hasFired.test(number)) {
             names.add(named.definition().name());
         } else {
             action.parts().forEach(part -> add(part, hasFired, names));
