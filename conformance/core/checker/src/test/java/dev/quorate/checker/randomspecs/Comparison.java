@@ -1,5 +1,6 @@
 package dev.quorate.checker.randomspecs;
 
+import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.front.Source;
 import dev.quorate.checker.compiler.front.Surroundings;
 import dev.quorate.checker.compiler.front.Translation;
@@ -88,7 +89,8 @@ record Comparison(String kind, long states, boolean hasError, String difference)
         Surroundings surroundings = new Surroundings(model.module().getParent(), Map.of(), 0, _ -> {});
         Map<String, List<Formula>> properties =
                 new Translation(new Source(model, List.of()).spec(surroundings, Map.of())).liveness();
-        return properties.isEmpty() || properties.values().stream().anyMatch(all -> all.contains(Formula.TRUE));
+        return properties.isEmpty()
+                || properties.values().stream().anyMatch(all -> all.contains(Formula.of(Term.TRUE)));
     }
 
     /** The interpreter with its memos, one worker, hardly any memory, and an early check of liveness. */
