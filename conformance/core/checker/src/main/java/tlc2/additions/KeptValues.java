@@ -1,6 +1,5 @@
 package tlc2.additions;
 
-import tlc2.corrections.Definitions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +14,7 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.st.Location;
+import tlc2.corrections.Definitions;
 import tlc2.corrections.Instances;
 import tlc2.tool.EvalException;
 import tlc2.tool.impl.OpDefEvaluator;

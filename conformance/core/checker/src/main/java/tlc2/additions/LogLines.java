@@ -1,6 +1,5 @@
 package tlc2.additions;
 
-import tlc2.corrections.Definitions;
 import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.SourceLine;
 import java.io.BufferedReader;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
+import tlc2.corrections.Definitions;
 import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;

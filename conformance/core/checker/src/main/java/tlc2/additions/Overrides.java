@@ -1,7 +1,6 @@
 package tlc2.additions;
 
 import dev.quorate.checker.isolated.SpecResolver;
-import tlc2.corrections.Definitions;
 import dev.quorate.checker.model.ModuleFiles;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.st.TreeNode;
+import tlc2.corrections.Definitions;
 import tlc2.tool.Defns;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;

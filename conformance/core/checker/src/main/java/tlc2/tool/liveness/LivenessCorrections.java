@@ -1,6 +1,5 @@
 package tlc2.tool.liveness;
 
-import tlc2.corrections.Definitions;
 import java.io.IOException;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
@@ -8,6 +7,7 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tlc2.corrections.Definitions;
 import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.IContextEnumerator;

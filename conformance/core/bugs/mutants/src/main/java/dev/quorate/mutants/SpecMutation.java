@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -131,9 +130,7 @@ final class SpecMutation {
                 long expected = states(model);
                 searched += distinct;
                 // A search that was stopped may still find the missing states.
-                isNoticed |= answer.result().verdict() == Verdict.VERIFIED
-                        ? distinct != expected
-                        : distinct > expected;
+                isNoticed |= answer.result().verdict() == Verdict.VERIFIED ? distinct != expected : distinct > expected;
                 isNoticed |= answer.steps().stream()
                         .anyMatch(steps -> !code.orElseThrow().conforms(steps));
             }

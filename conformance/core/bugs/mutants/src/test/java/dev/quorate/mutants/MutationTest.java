@@ -70,7 +70,8 @@ class MutationTest {
     @Tag("full")
     @Test
     void theEngineRecordsTheStepsOfRaftsScripts() {
-        assertDoesNotThrow(() -> new ModelChecker(Repository.model("raft-complete/pairs"), Repository.CATALOG.library()).steps(SpecSteps.Kind.PROTOCOL));
+        assertDoesNotThrow(() -> new ModelChecker(Repository.model("raft-complete/pairs"), Repository.CATALOG.library())
+                .steps(SpecSteps.Kind.PROTOCOL));
     }
 
     /** Nothing is explained here, so this also checks the mutants of the code. */

@@ -20,8 +20,15 @@ final class Disagreement {
             // A graph may have many loops, and each reports the first one that it finds.
             compare("the verdict", verdict(tlc), verdict(engine), differences);
         }
-        if (tlc.verdict() == Verdict.VIOLATED && tlc.loop().isEmpty() && !tlc.trace().isEmpty() && differences.isEmpty()) {
-            compare("states of the counterexample", tlc.trace().size(), engine.trace().size(), differences);
+        if (tlc.verdict() == Verdict.VIOLATED
+                && tlc.loop().isEmpty()
+                && !tlc.trace().isEmpty()
+                && differences.isEmpty()) {
+            compare(
+                    "states of the counterexample",
+                    tlc.trace().size(),
+                    engine.trace().size(),
+                    differences);
         }
         boolean areCounted = tlc.verdict() == Verdict.VERIFIED && engine.verdict() == Verdict.VERIFIED;
         if (areCounted && !(mayCountTwice(model) && tlc.distinct() > engine.distinct())) {

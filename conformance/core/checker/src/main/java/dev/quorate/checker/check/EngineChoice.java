@@ -61,7 +61,8 @@ final class EngineChoice {
                 .withWorkers(checks.threads())
                 .withMostStates(most)
                 .reporting(progress);
-        return checks.searcher().search(new ModelChecker(model, checks.library(), checks.tlc(), options, printer), kind);
+        return checks.searcher()
+                .search(new ModelChecker(model, checks.library(), checks.tlc(), options, printer), kind);
     }
 
     /** The search of the compiler, unless the user wants TLC. */

@@ -198,7 +198,10 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** Describes a violation or an error, and saves the trace that leads to it. */
     private ModelOutcome withStory(ModelOutcome outcome) {
-        TlcResult result = hasOwnFile() ? NamedSteps.of(outcome.result(), model, checks.library(), checks.tlc().properties()) : outcome.result();
+        TlcResult result = hasOwnFile()
+                ? NamedSteps.of(
+                        outcome.result(), model, checks.library(), checks.tlc().properties())
+                : outcome.result();
         Failure story = new Story(model, result).tell().repeat(criteria.repeatCommand(model));
         if (!result.hasStates()) {
             return outcome.with(story.toString());

@@ -43,8 +43,8 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
                     found.model(),
                     TlcResult.invalid(EMPTY + "; see the first line of the log, or leave out INIT and NEXT"));
         }
-        Optional<IgnoredConjunct> ignored =
-                IgnoredConjunct.find(found.model(), checks.library(), checks.tlc().properties(), result);
+        Optional<IgnoredConjunct> ignored = IgnoredConjunct.find(
+                found.model(), checks.library(), checks.tlc().properties(), result);
         if (ignored.isPresent() && ignored.get().isBroken()) {
             String why = ignored.get().place()
                     + ": TLC ignores this conjunct of the spec, and has found a counterexample that it rules out."
@@ -79,8 +79,7 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
             return found;
         } else if (isRecorded) {
             Expectation expected = found.model().expectation();
-            boolean hasCounts = Stream.of(expected.distinct(), expected.depth())
-                    .anyMatch(OptionalLong::isPresent);
+            boolean hasCounts = Stream.of(expected.distinct(), expected.depth()).anyMatch(OptionalLong::isPresent);
             return found.compared(hasCounts, isShortest(found));
         } else if (result.property().equals(Optional.of("deadlock"))) {
             return found.with("If the spec may end here, add this line to the configuration:  CHECK_DEADLOCK FALSE");

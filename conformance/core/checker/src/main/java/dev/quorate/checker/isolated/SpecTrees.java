@@ -79,7 +79,8 @@ final class SpecTrees {
         List<Modules.Assumption> assumptions = Stream.of(root.getAssumptions())
                 .filter(node -> !node.getIsAxiom())
                 .map(node -> new Modules.Assumption(
-                        Optional.ofNullable(node.getDef()).map(named -> named.getName().toString()),
+                        Optional.ofNullable(node.getDef())
+                                .map(named -> named.getName().toString()),
                         expression(node.getAssume()),
                         place(node.getAssume())))
                 .toList();
@@ -153,7 +154,8 @@ final class SpecTrees {
             case NumeralNode number when number.useVal() -> new Expression.Literal(Value.of(number.val()));
             case NumeralNode _ -> new Unusable("a number that does not fit into 32 bits", place(node));
             case DecimalNode _ -> new Unusable("a real number", place(node));
-            case StringNode string -> new Expression.Literal(Value.of(string.getRep().toString()));
+            case StringNode string ->
+                new Expression.Literal(Value.of(string.getRep().toString()));
             case LabelNode label -> expression(label.getBody());
             case AtNode at -> new Application(nameFor(at.getExceptComponentRef(), "@"), List.of(), place(node));
             case OpArgNode argument -> new Expression.OperatorArgument(symbol(argument.getOp()));
@@ -187,7 +189,8 @@ final class SpecTrees {
                 && node.getArgs()[0] instanceof OpApplNode first
                 && first.getOperator().getName().equals("SUBSET")) {
             // The bundled parser binds SUBSET more tightly than TLA+ does.
-            return new Unusable("SUBSET a..b, which the parser reads as (SUBSET a)..b; write SUBSET (a..b)", place(node));
+            return new Unusable(
+                    "SUBSET a..b, which the parser reads as (SUBSET a)..b; write SUBSET (a..b)", place(node));
         }
         return switch (operator instanceof Symbol.Builtin ? operator.name() : "") {
             case "$BoundedExists",
@@ -233,7 +236,8 @@ final class SpecTrees {
         for (int i = 1; i < node.getArgs().length; i++) {
             SemanticNode change = node.getArgs()[i];
             List<Expression> path = expressions(Stream.of(parts(parts(change)[0])));
-            result = new Expression.Except(result, path, nameFor(change, "@"), expression(parts(change)[1]), place(node));
+            result = new Expression.Except(
+                    result, path, nameFor(change, "@"), expression(parts(change)[1]), place(node));
         }
         return result;
     }
@@ -257,13 +261,17 @@ final class SpecTrees {
             }
         }
         visible.forEach((name, definition) -> {
-            String form = definition.getBody() instanceof OpApplNode body ? "" + body.getOperator().getName() : "";
-            String signature =
-                    switch (form) {
-                        case "TRUE" -> "TRUE";
-                        case "$UnboundedChoose" -> "";
-                        default -> "%08x".formatted(text(definition.getTreeNode(), visible, new HashSet<>(Set.of(name))).hashCode());
-                    };
+            String form = definition.getBody() instanceof OpApplNode body
+                    ? "" + body.getOperator().getName()
+                    : "";
+            String signature = switch (form) {
+                case "TRUE" -> "TRUE";
+                case "$UnboundedChoose" -> "";
+                default ->
+                    "%08x"
+                            .formatted(text(definition.getTreeNode(), visible, new HashSet<>(Set.of(name)))
+                                    .hashCode());
+            };
             signatures.put(module.getName() + "!" + name, signature);
         });
     }

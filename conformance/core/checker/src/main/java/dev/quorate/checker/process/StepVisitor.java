@@ -1,20 +1,12 @@
 package dev.quorate.checker.process;
 
-import dev.quorate.checker.graph.Events;
 import dev.quorate.checker.graph.SpecSteps;
-import dev.quorate.checker.graph.SpecSteps.Arrival;
 import dev.quorate.checker.graph.SpecSteps.MachineStep;
-import dev.quorate.checker.graph.SpecSteps.NetworkChange;
-import dev.quorate.checker.graph.SpecSteps.NodeState;
-import dev.quorate.checker.graph.SpecSteps.Outcome;
-import dev.quorate.checker.graph.SpecSteps.SideEffect;
-import dev.quorate.checker.graph.SpecSteps.Step;
 import dev.quorate.checker.graph.StepRecorder;
 import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.isolated.GraphVisitor;
 import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.TlcValues;
-import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
 import it.unimi.dsi.fastutil.longs.Long2LongMap;
@@ -24,17 +16,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
 
 /**
  * Reduces TLC's state graph to {@link SpecSteps}, while TLC generates it.

@@ -220,7 +220,9 @@ public final class TlcRun {
                 : output.result(model, modules, options, status, time);
         boolean holds = List.of(Verdict.VERIFIED, Verdict.TESTED).contains(result.verdict());
         // For the bundled TLC, the compiler looks for it.
-        boolean isWholeCheck = mostStates == Long.MAX_VALUE && !seeksFairBehaviour && !options.jars().isEmpty();
+        boolean isWholeCheck = mostStates == Long.MAX_VALUE
+                && !seeksFairBehaviour
+                && !options.jars().isEmpty();
         return holds && isWholeCheck && output.checksLiveness() ? withFairBehaviour(result) : result;
     }
 

@@ -186,7 +186,12 @@ public record TlcResult(
     public TlcResult withFindingsOf(TlcResult other) {
         return with(
                 trace,
-                new Details(details.places, details.actions, details.printed, other.details.neverFired, other.details.unchecked));
+                new Details(
+                        details.places,
+                        details.actions,
+                        details.printed,
+                        other.details.neverFired,
+                        other.details.unchecked));
     }
 
     /** The same result, which leaves this unchecked. */

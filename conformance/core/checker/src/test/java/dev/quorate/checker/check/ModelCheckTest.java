@@ -102,7 +102,9 @@ class ModelCheckTest {
         TlcResult wrong = checks().check(model, line -> {}).result();
         Files.writeString(model.module(), Files.readString(model.module()).replace("x' = 1", "x' = 0"));
 
-        ModelOutcome outcome = checks().byBoth().by((checker, kind) -> new Search(wrong, Optional.empty(), places -> List.of())).check(model, line -> {});
+        ModelOutcome outcome = checks().byBoth()
+                .by((checker, kind) -> new Search(wrong, Optional.empty(), places -> List.of()))
+                .check(model, line -> {});
 
         assertEquals(Status.ENGINE_ERROR, outcome.status());
         assertEquals(TlcResult.Verdict.UNDECIDED, outcome.result().verdict());

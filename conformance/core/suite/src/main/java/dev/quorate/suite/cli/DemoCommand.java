@@ -5,7 +5,6 @@ import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.harness.transition.ConformanceReport;
 import dev.quorate.harness.transition.Divergence;
 import dev.quorate.harness.transition.StepChecker;
@@ -39,9 +38,8 @@ final class DemoCommand implements Callable<Integer> {
         console.line("1. Check that Raft's spec is right, and that the Java code does what the spec says.");
         console.line("");
         Search answer = new ModelChecker(model, catalog.library()).search(Optional.of(SpecSteps.Kind.PROTOCOL));
-        Optional<ConformanceReport> passed = answer.steps()
-                .map(StepChecker.of(model)::check)
-                .filter(ConformanceReport::conforms);
+        Optional<ConformanceReport> passed =
+                answer.steps().map(StepChecker.of(model)::check).filter(ConformanceReport::conforms);
         if (passed.isEmpty()) {
             console.line("   This check fails already. To see why, run  %s conform %s", PROGRAM, MODEL);
             return 1;

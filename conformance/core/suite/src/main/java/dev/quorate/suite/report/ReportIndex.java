@@ -209,7 +209,12 @@ final class ReportIndex {
         }
         html.append("<section><h2>Simulations with faults</h2>\n");
         table(
-                List.of("protocol", "result", "steps", "operations of clients", "lines of a log that the spec explains"),
+                List.of(
+                        "protocol",
+                        "result",
+                        "steps",
+                        "operations of clients",
+                        "lines of a log that the spec explains"),
                 simulations.list().stream()
                         .map(simulation -> List.of(
                                 Escaped.html(simulation.id()),

@@ -290,9 +290,7 @@ class CheckFolderTest {
         write("Clock.cfg", model + " \\* @expect violates Early\n\\* @depth 9\n");
         check().assertEnds(1, "expected a violation of Early");
         check("--record").assertEnds(0, "recorded in");
-        assertEquals(
-                model + " \n\\* @expect verified\n\\* @distinct 12\n\\* @depth 12\n",
-                read("Clock.cfg"));
+        assertEquals(model + " \n\\* @expect verified\n\\* @distinct 12\n\\* @depth 12\n", read("Clock.cfg"));
     }
 
     @Test
@@ -310,8 +308,7 @@ class CheckFolderTest {
         write("Day.cfg", before + "\\* @expect violates Early\r\n\\* @length 6\r\n" + after);
         check(specs.resolve("Day.cfg")).assertEnds(1, "expected a violation of Early, found no violation");
         check(specs.resolve("Day.cfg"), "--record").assertEnds(0, "recorded in");
-        assertEquals(
-                before + "\\* @expect verified\r\n\\* @distinct 12\r\n" + after, read("Day.cfg"));
+        assertEquals(before + "\\* @expect verified\r\n\\* @distinct 12\r\n" + after, read("Day.cfg"));
     }
 
     @Test

@@ -107,8 +107,7 @@ class ReportTest {
                         "basic-paxos/forget-promise",
                         "--output=" + folder,
                         "--report=" + folder.resolve("report"))
-                .assertEnds(
-                        0, "confirms the engine on basic-paxos/one-acceptor", "lines of a log explained   ok");
+                .assertEnds(0, "confirms the engine on basic-paxos/one-acceptor", "lines of a log explained   ok");
         String index = Files.readString(folder.resolve("report/index.html"));
         // The steps of both simulations, which heal their clusters at the end.
         assertTrue(index.matches("(?s).*>\\d\\d,\\d{3}<.*"), index);

@@ -119,8 +119,7 @@ class SpecErrorsTest {
     void aCachedResultKeepsItsPrintsAndWarnings() throws IOException {
         String model = "INIT Greeting NEXT Relabelling INVARIANT Inside";
         List<String> expected = List.of(
-                "\"doors close\"",
-                "Warning: an EXCEPT at 7 was outside its function's domain, and had no effect");
+                "\"doors close\"", "Warning: an EXCEPT at 7 was outside its function's domain, and had no effect");
         for (Run run : List.of(check(model), check(model), check(model, "--fresh"))) {
             assertEquals(expected, printed(run), run.text());
             assertFalse(run.text().contains("checked by TLC"), run.text());

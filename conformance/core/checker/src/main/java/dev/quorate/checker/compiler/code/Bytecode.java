@@ -33,7 +33,8 @@ import java.util.Optional;
  */
 final class Bytecode {
     static final ClassDesc SELF = ClassDesc.of(Compiled.class.getName() + "Spec");
-    static final MethodTypeDesc METHOD = MethodTypeDesc.of(CD_int, of(Machine.class), of(Values.class), of(int[].class));
+    static final MethodTypeDesc METHOD =
+            MethodTypeDesc.of(CD_int, of(Machine.class), of(Values.class), of(int[].class));
     private static final MethodTypeDesc DISPATCH = METHOD.insertParameterTypes(3, CD_int);
 
     /** The JVM never compiles a method of more than 8,000 bytes. */
@@ -139,22 +140,31 @@ final class Bytecode {
 
     private void write(ClassBuilder type, List<Node> cases) {
         type.withInterfaceSymbols(of(Compiled.class));
-        type.withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC, code -> code.aload(0)
-                .invokespecial(CD_Object, INIT_NAME, MTD_void)
-                .return_());
-        type.withMethodBody("run", DISPATCH, ClassFile.ACC_PUBLIC, code -> code.aload(1)
-                .aload(2)
-                .aload(3)
-                .iload(4)
-                .invokestatic(SELF, "from0", DISPATCH)
-                .ireturn());
+        type.withMethodBody(
+                INIT_NAME,
+                MTD_void,
+                ClassFile.ACC_PUBLIC,
+                code -> code.aload(0)
+                        .invokespecial(CD_Object, INIT_NAME, MTD_void)
+                        .return_());
+        type.withMethodBody(
+                "run",
+                DISPATCH,
+                ClassFile.ACC_PUBLIC,
+                code -> code.aload(1)
+                        .aload(2)
+                        .aload(3)
+                        .iload(4)
+                        .invokestatic(SELF, "from0", DISPATCH)
+                        .ireturn());
         for (int first = 0; first < cases.size(); first += MOST_CASES) {
             int from = first;
             type.withMethodBody("from" + from, DISPATCH, ClassFile.ACC_STATIC, code -> dispatch(code, cases, from));
         }
         for (int i = 0; i < methods.size(); i++) {
             Node node = methods.get(i);
-            type.withMethodBody("m" + i, METHOD, ClassFile.ACC_STATIC, code -> new MethodWriter(this, code).write(node));
+            type.withMethodBody(
+                    "m" + i, METHOD, ClassFile.ACC_STATIC, code -> new MethodWriter(this, code).write(node));
         }
         for (int i = 0; i < objects.size(); i++) {
             type.withField("f" + i, of(types.get(i)), ClassFile.ACC_STATIC | ClassFile.ACC_FINAL);

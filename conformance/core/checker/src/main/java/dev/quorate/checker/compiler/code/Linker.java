@@ -15,7 +15,8 @@ import java.util.function.Function;
 
 /** Gives each slot and cell of a {@link Plan} its index in the frame, and turns the terms into nodes. */
 final class Linker {
-    private static final long MOST_MEMO_BYTES = Math.min(48L << 20, Runtime.getRuntime().maxMemory() / 16);
+    private static final long MOST_MEMO_BYTES =
+            Math.min(48L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     final List<Memo> memos = new ArrayList<>();
     final Map<Routine, Callee> callees = new HashMap<>();
@@ -92,17 +93,15 @@ final class Linker {
     private Node plain(Term term) {
         Region region = term.op.binds() ? regionOf(term.slots) : Region.NONE;
         Node[] operands = link(term.operands);
-        int number =
-                switch (term.op) {
-                    case READ, KEY, IS_EMPTY, ASSIGN -> indexOf(term.slots.getFirst());
-                    default -> term.number;
-                };
-        Object target =
-                switch (term.op) {
-                    case CALL -> callee((Routine) Objects.requireNonNull(term.target));
-                    case FILTER, FUNCTION -> deferrals.apply(term);
-                    default -> term.target;
-                };
+        int number = switch (term.op) {
+            case READ, KEY, IS_EMPTY, ASSIGN -> indexOf(term.slots.getFirst());
+            default -> term.number;
+        };
+        Object target = switch (term.op) {
+            case CALL -> callee((Routine) Objects.requireNonNull(term.target));
+            case FILTER, FUNCTION -> deferrals.apply(term);
+            default -> term.target;
+        };
         return new Node(term.op, term, operands, number, region, target);
     }
 

@@ -234,7 +234,8 @@ final class MethodWriter {
         Label isOn = code.newLabel();
         Label end = code.newLabel();
         type.load(code, node.target(), Memo.class);
-        code.getfield(Bytecode.of(Memo.class), "isOff", ConstantDescs.CD_boolean).ifeq(isOn);
+        code.getfield(Bytecode.of(Memo.class), "isOff", ConstantDescs.CD_boolean)
+                .ifeq(isOn);
         type.invoke(code, node.operands[0]);
         code.ireturn().labelBinding(isOn).lconst_1();
         for (int i = 1; i < node.operands.length; i++) {
@@ -279,7 +280,10 @@ final class MethodWriter {
             round(node, bind(node.region), result);
         });
         switch (node.op) {
-            case CHOOSE -> call(code.aload(MACHINE).iload(set), Machine.class, "noChoice").athrow().iconst_0();
+            case CHOOSE ->
+                call(code.aload(MACHINE).iload(set), Machine.class, "noChoice")
+                        .athrow()
+                        .iconst_0();
             case FILTER -> call(code.aload(VALUES).iload(result), Sets.class, "ofSorted");
             case FUNCTION -> call(code.aload(VALUES).iload(result), Functions.class, "fromStack");
             case MAP -> {
@@ -298,7 +302,9 @@ final class MethodWriter {
             Label small = code.newLabel();
             call(code.aload(VALUES).iload(set), Descriptions.class, "isHuge").ifeq(small);
             type.load(code, node.target(), DeferredBody.class);
-            call(code.aload(MACHINE).iload(set), DeferredBody.class, "describe").ireturn().labelBinding(small);
+            call(code.aload(MACHINE).iload(set), DeferredBody.class, "describe")
+                    .ireturn()
+                    .labelBinding(small);
         }
         call(code.aload(VALUES).iload(set), Listing.class, node.op == Op.FUNCTION ? "listed" : "enumerable");
         code.istore(set);

@@ -94,18 +94,20 @@ final class Plan {
         int parts = 0;
         for (Term operand : term.operands) {
             // Others pay for a shared part, too. A constant is computed once.
-            parts += operand.reads().slots().isEmpty() ? 0 : isShared(operand) ? (cost(operand) + 1) / 2 : cost(operand);
+            parts +=
+                    operand.reads().slots().isEmpty() ? 0 : isShared(operand) ? (cost(operand) + 1) / 2 : cost(operand);
         }
-        int own =
-                switch (term.op) {
-                    case PRIMITIVE -> term.primitive().cost + (term.primitive().form == Primitive.Form.STACK ? term.operands.size() : 0);
-                    case HOST -> 100;
-                    case CALL -> term.target instanceof Routine routine && !routine.isRecursive() ? 10 + cost(body(routine)) : 150;
-                    case ALL, SOME, ANY, CHOOSE, FOLD -> 8 + ROUNDS * cost(term.operands.getLast());
-                    case FILTER, MAP, FUNCTION -> 35 + ROUNDS * cost(term.operands.getLast());
-                    case ASSIGN, LET -> 1;
-                    default -> 0;
-                };
+        int own = switch (term.op) {
+            case PRIMITIVE ->
+                term.primitive().cost + (term.primitive().form == Primitive.Form.STACK ? term.operands.size() : 0);
+            case HOST -> 100;
+            case CALL ->
+                term.target instanceof Routine routine && !routine.isRecursive() ? 10 + cost(body(routine)) : 150;
+            case ALL, SOME, ANY, CHOOSE, FOLD -> 8 + ROUNDS * cost(term.operands.getLast());
+            case FILTER, MAP, FUNCTION -> 35 + ROUNDS * cost(term.operands.getLast());
+            case ASSIGN, LET -> 1;
+            default -> 0;
+        };
         costs.put(term, Math.min(MOST_COST, parts + own));
         return Math.min(MOST_COST, parts + own);
     }
@@ -127,7 +129,8 @@ final class Plan {
         Set<Term> inner = isShared(term) ? null : outer;
         // Skipping a conjunct is cheaper than looking it up.
         boolean skips = term.op == Op.IF && term.operands.getFirst().reads().has(changed);
-        boolean isCandidate = !term.reads().has(Slot.Kind.MARK) && !skips && term.op != Op.TRY && term.target != Primitive.IS_SAME;
+        boolean isCandidate =
+                !term.reads().has(Slot.Kind.MARK) && !skips && term.op != Op.TRY && term.target != Primitive.IS_SAME;
         if (isCandidate && cost(term) > 2 * LOOKUP) {
             Set<Term> paths = keys.of(term);
             if (!paths.isEmpty() && !paths.equals(inner) && cost(term) > price(paths) * 3 / 2) {
@@ -174,14 +177,13 @@ final class Plan {
     private static Slot ownerOf(Reads reads) {
         Slot owner = RUN;
         for (Slot slot : reads.slots()) {
-            Slot its =
-                    switch (slot.kind) {
-                        case NOW -> STATE;
-                        case NEXT -> STEP;
-                        case BOUND, ARGUMENT -> slot;
-                        case MARK -> slot == STATE || slot == STEP ? slot : RUN;
-                        case OPEN, ROUTINE -> RUN;
-                    };
+            Slot its = switch (slot.kind) {
+                case NOW -> STATE;
+                case NEXT -> STEP;
+                case BOUND, ARGUMENT -> slot;
+                case MARK -> slot == STATE || slot == STEP ? slot : RUN;
+                case OPEN, ROUTINE -> RUN;
+            };
             owner = its.age > owner.age ? its : owner;
         }
         return owner;

@@ -141,7 +141,8 @@ public final class Term {
     private static Term junction(Op op, List<Term> parts, Term neutral, Term decisive, Place place) {
         List<Term> needed = new ArrayList<>();
         for (Term part : parts) {
-            if (!part.is(neutral.number) && (needed.isEmpty() || !needed.getLast().is(decisive.number))) {
+            if (!part.is(neutral.number)
+                    && (needed.isEmpty() || !needed.getLast().is(decisive.number))) {
                 needed.add(part);
             }
         }

@@ -31,7 +31,8 @@ record Actions(Translator translator, Where where, State target) {
             return Translator.failure("ENABLED has no state here", use.place());
         }
         State next = State.fresh(use.translator().variables.names(), now.level, use.form().scope);
-        Action action = new Actions(use.translator(), new Where(now, next), next).of(use.form().argument(0));
+        Action action = new Actions(use.translator(), new Where(now, next), next)
+                .of(use.form().argument(0));
         return exists(use, next, action, Term.FALSE);
     }
 
@@ -43,8 +44,10 @@ record Actions(Translator translator, Where where, State target) {
             return Translator.failure("a composition of actions has no state here", use.place());
         }
         State between = State.fresh(translator.variables.names(), now.level, use.form().scope);
-        Action first = new Actions(translator, new Where(now, between), between).of(use.form().argument(0));
-        Term second = translator.value(use.form().argument(1), new Where(between, use.where().next()));
+        Action first = new Actions(translator, new Where(now, between), between)
+                .of(use.form().argument(0));
+        Term second = translator.value(
+                use.form().argument(1), new Where(between, use.where().next()));
         return exists(use, between, first, Term.not(second, use.place()));
     }
 
@@ -57,12 +60,13 @@ record Actions(Translator translator, Where where, State target) {
         return translator.deeper(() -> switch (meaning) {
             case Form form -> of(form);
             case Invocation call -> of(call);
-            case Closure closure when closure.expression instanceof Binder binder && Binders.isQuantifier(binder) ->
+            case Closure closure
+            when closure.expression instanceof Binder binder && Binders.isQuantifier(binder) ->
                 quantified(binder, Binders.loops(binder), closure.scope, closure.scope);
             default -> {
-Meaning next = translator.unfolder.step(meaning, where);
-yield next == null ? test(meaning) : of(next);
-}
+                Meaning next = translator.unfolder.step(meaning, where);
+                yield next == null ? test(meaning) : of(next);
+            }
         });
     }
 
@@ -84,7 +88,9 @@ yield next == null ? test(meaning) : of(next);
         }
         // Each use of a definition has its own effects. Those of a LET or an argument happen once.
         boolean isShared = call.definition.isLocal() && call.arguments.isEmpty();
-        if (isShared && !call.definition.isAction() && translator.value(call, where).hasEffect()) {
+        if (isShared
+                && !call.definition.isAction()
+                && translator.value(call, where).hasEffect()) {
             return test(call);
         }
         Closure body = isShared ? call.body() : call.bodyWith(call.arguments, call.caller.anchor);
@@ -113,9 +119,9 @@ yield next == null ? test(meaning) : of(next);
             case "=>" -> choice(use.value(0), form.argument(1), () -> new Test(Term.TRUE), place);
             case "$Case" -> cases(use, 0);
             case "=" -> {
-Slot x = variable(use.value(0));
-yield x == null ? test(form) : new Action.Assign(x, use.value(1), place);
-}
+                Slot x = variable(use.value(0));
+                yield x == null ? test(form) : new Action.Assign(x, use.value(1), place);
+            }
             case "\\in", "\\subseteq" -> {
                 Slot x = variable(use.value(0));
                 if (x == null) {
@@ -165,7 +171,8 @@ yield x == null ? test(form) : new Action.Assign(x, use.value(1), place);
         List<Action> parts = new ArrayList<>();
         for (Meaning item : Operators.items(translator, expression, where.primed())) {
             Slot x = variable(translator.value(item, where.primed()));
-parts.add(x != null
+            parts.add(
+                    x != null
                             ? new Action.Assign(x, translator.value(item, where), form.place)
                             : test(form.with("UNCHANGED", item)));
         }
@@ -211,7 +218,8 @@ parts.add(x != null
             body = new Action.And(List.of(fits, body), place);
         }
         List<Argument> names = bound.names().stream()
-                .map(name -> new Argument(name.name(), translator.value(Objects.requireNonNull(scope.find(name)), where)))
+                .map(name ->
+                        new Argument(name.name(), translator.value(Objects.requireNonNull(scope.find(name)), where)))
                 .toList();
         return new Action.Quantifier(binder.form().equals("$BoundedExists"), slot, names, set, body, place);
     }

@@ -29,7 +29,8 @@ public final class Behaviours {
         }
         specification().ifPresent(formula -> formulas.conjuncts(formula).forEach(this::add));
         if (init.isEmpty() && (spec.variables().size() > 0 || hasNext())) {
-            throw configuration.error("there is no initial predicate: it needs INIT and NEXT, or a SPECIFICATION such as Init /\\ [][Next]_vars");
+            throw configuration.error(
+                    "there is no initial predicate: it needs INIT and NEXT, or a SPECIFICATION such as Init /\\ [][Next]_vars");
         }
     }
 
@@ -45,7 +46,8 @@ public final class Behaviours {
                 && spec.translator.unfolder.unfold(always.argument(0), spec.step) instanceof Form square
                 && square.name.equals("$SquareAct")) {
             if (hasNext()) {
-                throw Failure.unsupported("a spec with more than one conjunct [][A]_v").at(always.place);
+                throw Failure.unsupported("a spec with more than one conjunct [][A]_v")
+                        .at(always.place);
             }
             next.add(spec.actions.of(square.argument(0)));
         } else if (formulas.isTemporal(conjunct)) {

@@ -112,9 +112,12 @@ final class Bindings {
         target(name, assignment.module()).ifPresent(symbol -> {
             Object key = keyOf(symbol, assignment.module());
             Table table = bindings.get(key) instanceof Table known ? known : new Table(name, new LinkedHashMap<>());
-            if (assignment.arguments().size() != arity(symbol) && !assignment.arguments().isEmpty()) {
+            if (assignment.arguments().size() != arity(symbol)
+                    && !assignment.arguments().isEmpty()) {
                 throw configuration.error(name + " takes " + arity(symbol) + " arguments");
-            } else if (!table.results.computeIfAbsent(assignment.arguments(), _ -> assignment.value()).equals(assignment.value())) {
+            } else if (!table.results
+                    .computeIfAbsent(assignment.arguments(), _ -> assignment.value())
+                    .equals(assignment.value())) {
                 throw configuration.error(name + " is assigned two different values");
             }
             bindings.put(key, table);
@@ -127,13 +130,17 @@ final class Bindings {
                 .orElseThrow(() -> configuration.error(name + " is replaced, but is not defined in "
                         + replacement.module().orElse(modules.root())));
         Symbol other = find(replacement.other())
-                .or(() -> Optional.of(replacement.other()).filter(BUILTIN_CONSTANTS::contains).map(Symbol.Builtin::new))
+                .or(() -> Optional.of(replacement.other())
+                        .filter(BUILTIN_CONSTANTS::contains)
+                        .map(Symbol.Builtin::new))
                 .orElseThrow(() -> configuration.error(
                         name + " is replaced by " + replacement.other() + ", which is not defined"));
         if (arity(symbol) != arity(other)) {
-            throw configuration.error(name + " and its replacement " + other.name() + " take different numbers of arguments");
+            throw configuration.error(
+                    name + " and its replacement " + other.name() + " take different numbers of arguments");
         } else if (configuration.replacements().stream()
-                .anyMatch(each -> each.name().equals(other.name()) && each.module().equals(replacement.module()))) {
+                .anyMatch(each ->
+                        each.name().equals(other.name()) && each.module().equals(replacement.module()))) {
             throw configuration.error(other.name() + " replaces " + name + ", and is itself replaced");
         }
         bindings.put(keyOf(symbol, replacement.module()), new Other(other));

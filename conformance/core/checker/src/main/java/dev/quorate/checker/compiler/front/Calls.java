@@ -154,7 +154,8 @@ final class Calls {
         List<Slot> parameters = new ArrayList<>();
         for (int i = 0; i < call.arguments.size(); i++) {
             if (!(call.arguments.get(i) instanceof Operator)) {
-                parameters.add(new Slot(Slot.Kind.ARGUMENT, call.definition.parameters().get(i).name()));
+                parameters.add(new Slot(
+                        Slot.Kind.ARGUMENT, call.definition.parameters().get(i).name()));
             }
         }
         // Each call must bind something, so that effects happen again.
@@ -170,7 +171,8 @@ final class Calls {
         List<Meaning> meanings = new ArrayList<>();
         int next = 0;
         for (Meaning argument : call.arguments) {
-            meanings.add(argument instanceof Operator ? argument : new Meaning.Parameter(parameters.get(next++), signature));
+            meanings.add(
+                    argument instanceof Operator ? argument : new Meaning.Parameter(parameters.get(next++), signature));
         }
         return call.bodyWith(meanings, parameters.getFirst());
     }

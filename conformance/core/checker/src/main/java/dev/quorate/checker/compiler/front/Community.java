@@ -3,8 +3,8 @@ package dev.quorate.checker.compiler.front;
 import static dev.quorate.checker.compiler.code.Primitive.APPLY;
 import static java.util.Map.entry;
 
-import dev.quorate.checker.compiler.code.Primitive;
 import dev.quorate.checker.compiler.code.Host;
+import dev.quorate.checker.compiler.code.Primitive;
 import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.values.Combinations;
 import dev.quorate.checker.compiler.values.Failure;
@@ -91,8 +91,12 @@ final class Community {
             case "Or" -> bits(use, (values, x) -> naturalOf(values, Math.min(x[0], x[1]), x[0] | x[1]));
             case "Xor" -> bits(use, (values, x) -> naturalOf(values, Math.min(x[0], x[1]), x[0] ^ x[1]));
             case "shiftR" ->
-                bits(use, (values, x) -> naturalOf(values, x[1] < Integer.SIZE ? Math.min(x[0], x[1]) : -1, x[0] >>> x[1]));
-            case "choose" -> bits(use, (values, x) -> naturalOf(values, Math.min(x[0], x[1]), Listing.binomial(x[0], x[1])));
+                bits(
+                        use,
+                        (values, x) ->
+                                naturalOf(values, x[1] < Integer.SIZE ? Math.min(x[0], x[1]) : -1, x[0] >>> x[1]));
+            case "choose" ->
+                bits(use, (values, x) -> naturalOf(values, Math.min(x[0], x[1]), Listing.binomial(x[0], x[1])));
             case "Reduce" -> use.host(Community::reduced);
 
             case "SimplePath" -> use.host((values, x) -> new Graph(values, x[0], isDirected).simplePaths());
@@ -137,7 +141,8 @@ final class Community {
     }
 
     private static int contains(Values values, int[] x) {
-        return Values.bool(Arrays.stream(Sequences.items(values, x[0])).anyMatch(item -> Order.equal(values, item, x[1])));
+        return Values.bool(
+                Arrays.stream(Sequences.items(values, x[0])).anyMatch(item -> Order.equal(values, item, x[1])));
     }
 
     private static int isInjective(Values values, int[] x) {
@@ -156,7 +161,8 @@ final class Community {
         });
         Term none = use.translator().number(0);
         return use.fold(indexes, none, (index, found) -> {
-            List<Term> isNew = List.of(use.of(Primitive.EQUAL, found, none), use.apply(test, use.of(APPLY, sequence, index)));
+            List<Term> isNew =
+                    List.of(use.of(Primitive.EQUAL, found, none), use.apply(test, use.of(APPLY, sequence, index)));
             return Term.ifThenElse(Term.and(isNew, use.place()), index, found, use.place());
         });
     }
@@ -165,7 +171,8 @@ final class Community {
     private static Term bits(Use use, Host operator) {
         return use.hostOn(
                 List.of(use.value(0), use.value(1)),
-                (values, x) -> operator.call(values, new int[] {Numbers.intOf(values, x[0]), Numbers.intOf(values, x[1])}));
+                (values, x) ->
+                        operator.call(values, new int[] {Numbers.intOf(values, x[0]), Numbers.intOf(values, x[1])}));
     }
 
     /** Where the Java code and the definition give different results, a spec may be meant for either. */
@@ -182,8 +189,15 @@ final class Community {
         int[] parts = Arrays.stream(names)
                 .map(name -> Numbers.intOf(values, Functions.apply(values, fraction[0], name)))
                 .toArray();
-        long divisor = Math.max(1, BigInteger.valueOf(parts[0]).gcd(BigInteger.valueOf(parts[1])).longValue());
-        return Functions.ofPairs(values, names, Arrays.stream(parts).map(part -> Numbers.of(values, part / divisor)).toArray());
+        long divisor = Math.max(
+                1,
+                BigInteger.valueOf(parts[0]).gcd(BigInteger.valueOf(parts[1])).longValue());
+        return Functions.ofPairs(
+                values,
+                names,
+                Arrays.stream(parts)
+                        .map(part -> Numbers.of(values, part / divisor))
+                        .toArray());
     }
 
     /**
@@ -202,7 +216,8 @@ final class Community {
             int[] keys = Sequences.items(values, x[1]);
             int[] order = IntStream.range(0, entries.length).toArray();
             IntArrays.mergeSort(order, (one, other) -> Order.compare(values, keys[one], keys[other]));
-            return Sequences.of(values, Arrays.stream(order).map(index -> entries[index]).toArray());
+            return Sequences.of(
+                    values, Arrays.stream(order).map(index -> entries[index]).toArray());
         });
     }
 }

@@ -84,7 +84,8 @@ final class Generator {
             }
             case If(Term condition, Action one, Action other, Place place) ->
                 Term.ifThenElse(condition, generate(one, then, before), generate(other, then, before), place);
-            case Quantifier each when each.isExists() ->
+            case Quantifier each
+            when each.isExists() ->
                 Term.all(each.slot(), each.set(), generate(each.body(), then, before), each.place());
             case Quantifier all -> forAll(all, then, before);
             case Named named -> {
@@ -104,7 +105,8 @@ final class Generator {
 
     private Term unlessAssigned(Slot x, Term assignment, Action action, Term then, Assigned before) {
         return before.perhaps().contains(x)
-                ? Term.ifThenElse(Term.isEmpty(x), assignment, guarded(test(action, before), then, Place.NOWHERE), Place.NOWHERE)
+                ? Term.ifThenElse(
+                        Term.isEmpty(x), assignment, guarded(test(action, before), then, Place.NOWHERE), Place.NOWHERE)
                 : assignment;
     }
 
@@ -149,12 +151,14 @@ final class Generator {
         Routine routine = recursions.get(key);
         if (routine == null) {
             if (++depth > DEEPEST_RECURSION) {
-                throw Failure.unsupported("a recursive action with a conjunct after its use of itself").at(call.place);
+                throw Failure.unsupported("a recursive action with a conjunct after its use of itself")
+                        .at(call.place);
             }
             Calls.Signature signature = Calls.newSignature(call, actions.where());
             routine = signature.routine;
             recursions.put(key, routine);
-            Assigned any = new Assigned(Set.of(), before.then(effectOf(recursion)).perhaps());
+            Assigned any =
+                    new Assigned(Set.of(), before.then(effectOf(recursion)).perhaps());
             routine.finish(generate(actions.of(Calls.body(call, signature)), then, any));
             depth--;
         }
@@ -172,16 +176,15 @@ final class Generator {
             return known;
         }
         List<Assigned> parts = action.parts().stream().map(this::effectOf).toList();
-        Assigned effect =
-                switch (action) {
-                    case Assign assign -> new Assigned(Set.of(assign.variable()), Set.of(assign.variable()));
-                    case Pick pick -> new Assigned(Set.of(pick.variable()), Set.of(pick.variable()));
-                    case Or _, If _ -> parts.stream().reduce(Assigned::or).orElse(Assigned.NOTHING);
-                    case Quantifier all when !all.isExists() -> parts.getFirst().or(Assigned.NOTHING);
-                    case Recursion recursion ->
-                        new Assigned(Set.of(), Set.copyOf(recursion.unfolding().actions.target().slots));
-                    default -> parts.stream().reduce(Assigned.NOTHING, Assigned::then);
-                };
+        Assigned effect = switch (action) {
+            case Assign assign -> new Assigned(Set.of(assign.variable()), Set.of(assign.variable()));
+            case Pick pick -> new Assigned(Set.of(pick.variable()), Set.of(pick.variable()));
+            case Or _, If _ -> parts.stream().reduce(Assigned::or).orElse(Assigned.NOTHING);
+            case Quantifier all when !all.isExists() -> parts.getFirst().or(Assigned.NOTHING);
+            case Recursion recursion ->
+                new Assigned(Set.of(), Set.copyOf(recursion.unfolding().actions.target().slots));
+            default -> parts.stream().reduce(Assigned.NOTHING, Assigned::then);
+        };
         effects.put(action, effect);
         return effect;
     }
@@ -205,7 +208,8 @@ final class Generator {
                         : Term.all(each.slot(), each.set(), parts.getFirst(), each.place());
             case Named _ -> parts.getFirst();
             case Recursion recursion -> recursion.test();
-            case Composition _ -> Translator.unsupported("a composition that assigns nothing", List.of(), Place.NOWHERE);
+            case Composition _ ->
+                Translator.unsupported("a composition that assigns nothing", List.of(), Place.NOWHERE);
         };
     }
 

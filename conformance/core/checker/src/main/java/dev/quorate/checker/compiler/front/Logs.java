@@ -150,7 +150,7 @@ public final class Logs {
 
     private synchronized void note(int kind, Taken taken) {
         Taken known = furthest[kind];
-if (known == null || known.index < taken.index) {
+        if (known == null || known.index < taken.index) {
             furthest[kind] = taken;
         }
     }
@@ -160,7 +160,9 @@ if (known == null || known.index < taken.index) {
         Taken taken = furthest[0] != null ? furthest[0] : furthest[1];
         for (Log log : logs) {
             int first = taken == null ? log.hashes.size() : Math.clamp(taken.index - 1L, 0, log.hashes.size());
-            int later = taken == null ? -1 : log.hashes.subList(first, log.hashes.size()).indexOf(taken.hash);
+            int later = taken == null
+                    ? -1
+                    : log.hashes.subList(first, log.hashes.size()).indexOf(taken.hash);
             int index = taken == null || later >= 0 ? first + later : log.hashes.indexOf(taken.hash);
             if (taken != null && index >= 0) {
                 int number = log.numbers.getInt(index);

@@ -130,7 +130,13 @@ abstract sealed class Meaning {
         final Scope caller;
         private @Nullable Closure body;
 
-        Invocation(Definition definition, boolean isRecursive, Scope home, List<Meaning> arguments, Place place, Scope caller) {
+        Invocation(
+                Definition definition,
+                boolean isRecursive,
+                Scope home,
+                List<Meaning> arguments,
+                Place place,
+                Scope caller) {
             this.definition = definition;
             this.isRecursive = isRecursive;
             this.home = home;

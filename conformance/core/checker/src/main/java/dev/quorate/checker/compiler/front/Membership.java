@@ -46,7 +46,9 @@ record Membership(Translator translator, Term x, Where where, Place place) {
                 // As in TLC, a listed set is asked first. So x may be a string that is in Nat \cup {"none"}.
                 int first = !isListed(form.argument(0)) && isListed(form.argument(1)) ? 1 : 0;
                 boolean isKnown = isListed(form.argument(first));
-                yield isKnown ? Term.or(List.of(in(form.argument(first)), in(form.argument(1 - first))), place) : contains(whole);
+                yield isKnown
+                        ? Term.or(List.of(in(form.argument(first)), in(form.argument(1 - first))), place)
+                        : contains(whole);
             }
             case "SUBSET" -> translator.primitive(Primitive.IS_SUBSET, place, x, value(form, 0));
             default -> contains(whole);
@@ -70,7 +72,8 @@ record Membership(Translator translator, Term x, Where where, Place place) {
         Meaning shape = translator.unfolder.unfold(set, where);
         return term.isConstant()
                 ? Values.isListed(term.value())
-                : shape instanceof Meaning.Variable || (shape instanceof Form form && form.name.equals("$SetEnumerate"));
+                : shape instanceof Meaning.Variable
+                        || (shape instanceof Form form && form.name.equals("$SetEnumerate"));
     }
 
     private Term equalTo(Meaning element) {

@@ -189,7 +189,7 @@ final class Operators {
     /** As in TLC, a function that is written out is not built to be applied. */
     private static Term apply(Use use) {
         Meaning item = new Selections(use.translator(), use.where()).item(use.form());
-if (item != null) {
+        if (item != null) {
             return use.translator().value(item, use.where());
         }
         Term function = use.value(0);
@@ -225,7 +225,9 @@ if (item != null) {
         if (!(translator.unfolder.unfold(tuple, where) instanceof Form form && form.name.equals("$Tuple"))) {
             return List.of(tuple);
         }
-return form.arguments.stream().flatMap(item -> items(translator, item, where).stream()).toList();
+        return form.arguments.stream()
+                .flatMap(item -> items(translator, item, where).stream())
+                .toList();
     }
 
     /** {@code [A]_v}. Most steps leave v as it is, so that is tried first. But as in TLC, v can only fail after A. */

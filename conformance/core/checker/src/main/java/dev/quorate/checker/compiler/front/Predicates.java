@@ -26,7 +26,9 @@ record Predicates(Translator translator, Where where) {
             while (to < all.size() && all.get(to).mask == all.get(from).mask) {
                 to++;
             }
-            runs.add(skipping(all.get(from).mask, all.subList(from, to).stream().map(Conjunct::formula).toList()));
+            runs.add(skipping(
+                    all.get(from).mask,
+                    all.subList(from, to).stream().map(Conjunct::formula).toList()));
         }
         return Term.and(runs, Place.NOWHERE);
     }
@@ -84,7 +86,9 @@ record Predicates(Translator translator, Where where) {
             return List.of(new Conjunct(whole, 0));
         } else if (translator.unfolder.unfold(formula, where) instanceof Form form
                 && (form.name.equals("$ConjList") || form.name.equals("\\land"))) {
-            return form.arguments.stream().flatMap(part -> conjuncts(part).stream()).toList();
+            return form.arguments.stream()
+                    .flatMap(part -> conjuncts(part).stream())
+                    .toList();
         }
         int mask = 0;
         for (int i = 0; i < variables.size(); i++) {

@@ -82,18 +82,25 @@ final class Published {
             case "IOUtils!IOEnv" -> use.host((values, _) -> environment(values, use.translator().surroundings));
             case "IOUtils!atoi" -> use.host((values, x) -> number(values, x[0]));
             case "TLCExt!TLCModelValue" -> use.host((values, x) -> values.modelValue(text(values, x[0])));
-            case "Json!ToJson" -> use.host((values, x) -> values.string(Json.of(values, x[0]).toString()));
-            case "Json!ToJsonArray" -> use.host((values, x) -> values.string(container(values, x[0]).toString()));
-            case "Json!ToJsonObject" -> use.host((values, x) -> values.string(object(values, x[0]).toString()));
+            case "Json!ToJson" ->
+                use.host((values, x) -> values.string(Json.of(values, x[0]).toString()));
+            case "Json!ToJsonArray" ->
+                use.host((values, x) -> values.string(container(values, x[0]).toString()));
+            case "Json!ToJsonObject" ->
+                use.host((values, x) -> values.string(object(values, x[0]).toString()));
             case "Json!JsonDeserialize", "Json!ndJsonDeserialize" -> {
                 boolean isByLine = use.form().name.contains("nd");
                 yield use.host((values, x) -> files.read(values, text(values, x[0]), isByLine), Slot.FOREIGN);
             }
             case "Json!JsonSerialize" ->
-                use.host((values, x) -> files.write(text(values, x[0]), Json.of(values, x[1]).toString()), Slot.STATEFUL);
+                use.host(
+                        (values, x) -> files.write(
+                                text(values, x[0]), Json.of(values, x[1]).toString()),
+                        Slot.STATEFUL);
             case "Json!ndJsonSerialize" ->
                 use.host((values, x) -> files.write(text(values, x[0]), lines(values, x[1])), Slot.STATEFUL);
-            default -> PLACEHOLDERS.containsKey(use.form().name) ? TlcOperators.translate(use) : Community.translate(use);
+            default ->
+                PLACEHOLDERS.containsKey(use.form().name) ? TlcOperators.translate(use) : Community.translate(use);
         };
     }
 

@@ -24,7 +24,7 @@ record Selections(Translator translator, Where where) {
         }
         Term wanted = translator.value(form.argument(1), where);
         Meaning item = item(whole, wanted);
-return item == null ? shape : shape(item);
+        return item == null ? shape : shape(item);
     }
 
     private static boolean isSelection(Form form) {

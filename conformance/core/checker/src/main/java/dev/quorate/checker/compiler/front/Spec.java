@@ -130,10 +130,13 @@ public final class Spec {
     }
 
     Meaning meaning(String name, List<Term> arguments) {
-        Symbol symbol = bindings.find(name).orElseThrow(() -> configuration.error(name + " is not defined in the spec"));
+        Symbol symbol =
+                bindings.find(name).orElseThrow(() -> configuration.error(name + " is not defined in the spec"));
         if (Bindings.arity(symbol) != arguments.size()) {
-            throw configuration.error(name + " must be a definition with " + (arguments.isEmpty() ? "no" : arguments.size()) + " parameters");
+            throw configuration.error(name + " must be a definition with "
+                    + (arguments.isEmpty() ? "no" : arguments.size()) + " parameters");
         }
-        return translator.unfolder.apply(symbol, arguments.stream().<Meaning>map(Known::new).toList());
+        return translator.unfolder.apply(
+                symbol, arguments.stream().<Meaning>map(Known::new).toList());
     }
 }

@@ -139,7 +139,8 @@ public final class Surroundings {
 
     /** Whether it has a property that the JVM lacks. */
     boolean hasOwnProperties() {
-        return properties.entrySet().stream().anyMatch(each -> !each.getValue().equals(System.getProperty(each.getKey())));
+        return properties.entrySet().stream()
+                .anyMatch(each -> !each.getValue().equals(System.getProperty(each.getKey())));
     }
 
     void exit() {

@@ -71,21 +71,27 @@ record Temporal(Translator translator, Where step) {
         for (Bound bound : Binders.loops(quantifier)) {
             int set = translator
                     .constant(translator.value(bound.set(), outside, step))
-                    .orElseThrow(() -> Failure.unsupported("a temporal formula under a quantifier whose set is not constant")
-                            .at(quantifier.place()));
+                    .orElseThrow(
+                            () -> Failure.unsupported("a temporal formula under a quantifier whose set is not constant")
+                                    .at(quantifier.place()));
             List<Scope> inner = new ArrayList<>();
             for (Scope scope : scopes) {
                 for (int element : Listing.elements(translator.values, set)) {
                     Term x = Term.constant(element);
                     if (!translator.binders.fits(bound, x, quantifier.place()).is(Values.TRUE)) {
-                        throw translator.values.expected("a tuple of another length", element).at(quantifier.place());
+                        throw translator
+                                .values
+                                .expected("a tuple of another length", element)
+                                .at(quantifier.place());
                     }
                     inner.add(translator.binders.bind(bound, x, scope, quantifier.place()));
                 }
             }
             scopes = inner;
         }
-        return scopes.stream().<Meaning>map(scope -> new Closure(quantifier.body(), scope)).toList();
+        return scopes.stream()
+                .<Meaning>map(scope -> new Closure(quantifier.body(), scope))
+                .toList();
     }
 
     Formula formula(Meaning meaning) {
@@ -97,12 +103,16 @@ record Temporal(Translator translator, Where step) {
         }
         return translator.deeper(() -> switch (shape(meaning)) {
             case Form form when isTemporal(form) -> formula(form);
-            case Closure closure when closure.expression instanceof Binder each && each.form().equals("$BoundedForall") ->
+            case Closure closure
+            when closure.expression instanceof Binder each && each.form().equals("$BoundedForall") ->
                 Formula.and(formulas(instances(each, closure.scope)));
-            case Closure closure when closure.expression instanceof Binder each && each.form().equals("$BoundedExists") ->
+            case Closure closure
+            when closure.expression instanceof Binder each && each.form().equals("$BoundedExists") ->
                 Formula.or(formulas(instances(each, closure.scope)));
             case Meaning other when !isTemporal(other) -> formula(other);
-            default -> throw Failure.unsupported("this temporal formula").at(translator.value(meaning, step).place());
+            default ->
+                throw Failure.unsupported("this temporal formula")
+                        .at(translator.value(meaning, step).place());
         });
     }
 
@@ -119,16 +129,21 @@ record Temporal(Translator translator, Where step) {
             Formula taken = formula((Meaning) angle);
             return form.name.equals("$WF")
                     ? Formula.or(List.of(disabled, taken)).eventually().always()
-                    : Formula.or(List.of(disabled.always().eventually(), taken.eventually().always()));
+                    : Formula.or(List.of(
+                            disabled.always().eventually(), taken.eventually().always()));
         } else if (form.name.equals("$FcnApply")
                 && translator.unfolder.unfold(form.argument(0), step) instanceof Closure closure
                 && closure.expression instanceof Binder function
                 && function.bounds().size() == 1
                 && function.self() == null) {
             Term x = translator.value(form.argument(1), step);
-            Term isDefined = Membership.of(translator, x, new Closure(function.bounds().getFirst().set(), closure.scope), step, form.place);
-            if (translator.constant(x).isPresent() && translator.constant(isDefined).orElse(0) == Values.TRUE) {
-                return formula(new Closure(function.body(), translator.binders.bind(function.bounds().getFirst(), x, closure.scope, form.place)));
+            Term isDefined = Membership.of(
+                    translator, x, new Closure(function.bounds().getFirst().set(), closure.scope), step, form.place);
+            if (translator.constant(x).isPresent()
+                    && translator.constant(isDefined).orElse(0) == Values.TRUE) {
+                return formula(new Closure(
+                        function.body(),
+                        translator.binders.bind(function.bounds().getFirst(), x, closure.scope, form.place)));
             }
         }
         List<Formula> parts = formulas(form.arguments);
@@ -141,12 +156,15 @@ record Temporal(Translator translator, Where step) {
             case "$IfThenElse" -> choice(parts.get(0), parts.get(1), parts.get(2));
             case "[]" -> parts.getFirst().always();
             case "<>" -> parts.getFirst().eventually();
-            case "~>" -> Formula.or(List.of(parts.get(0).negated(), parts.get(1).eventually())).always();
+            case "~>" ->
+                Formula.or(List.of(parts.get(0).negated(), parts.get(1).eventually()))
+                        .always();
             default -> throw Failure.unsupported("this temporal formula").at(form.place);
         };
     }
 
     private static Formula choice(Formula condition, Formula then, Formula otherwise) {
-        return Formula.or(List.of(Formula.and(List.of(condition, then)), Formula.and(List.of(condition.negated(), otherwise))));
+        return Formula.or(
+                List.of(Formula.and(List.of(condition, then)), Formula.and(List.of(condition.negated(), otherwise))));
     }
 }

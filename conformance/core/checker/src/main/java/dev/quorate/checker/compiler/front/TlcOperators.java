@@ -41,7 +41,8 @@ final class TlcOperators {
             case "TLCSet" -> use.host((values, x) -> set(surroundings, values, x[0], x[1]), Slot.STATEFUL);
             case "TLCExt!TLCGetOrDefault" ->
                 use.host(
-                        (values, x) -> surroundings.register(values, x[0]) == 0 ? x[1] : surroundings.register(values, x[0]),
+                        (values, x) ->
+                                surroundings.register(values, x[0]) == 0 ? x[1] : surroundings.register(values, x[0]),
                         Slot.STATEFUL);
             case "TLCExt!Trace" -> trace(use);
             case "TLCExt!TLCFP" ->
@@ -90,7 +91,8 @@ final class TlcOperators {
         for (int i = 1; i < items.length; i++) {
             int item = items[i];
             int at = i;
-            while (at > 0 && values.isTrue(Functions.apply(values, isBefore, Sequences.of(values, item, items[at - 1])))) {
+            while (at > 0
+                    && values.isTrue(Functions.apply(values, isBefore, Sequences.of(values, item, items[at - 1])))) {
                 items[at] = items[at - 1];
                 at--;
             }

@@ -1,15 +1,11 @@
 package dev.quorate.checker.compiler.front;
 
-import dev.quorate.checker.compiler.code.Primitive;
 import dev.quorate.checker.compiler.code.Program;
-import dev.quorate.checker.compiler.code.Reads;
 import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
-import dev.quorate.checker.compiler.code.Variables;
 import dev.quorate.checker.compiler.front.Meaning.Form;
 import dev.quorate.checker.compiler.liveness.Formula;
 import dev.quorate.checker.compiler.syntax.Configuration;
-import dev.quorate.checker.compiler.syntax.Modules.Assumption;
 import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.values.Values;
 import dev.quorate.checker.tlc.TlcMessages;
@@ -92,7 +88,9 @@ public final class Translation {
         List<Term> constraints = new ArrayList<>();
         configuration.all("CONSTRAINT").forEach(name -> constraints.add(predicate(named(name))));
         roots.put(Root.STATE_IS_WITHIN, Term.and(constraints, Place.NOWHERE));
-        configuration.all("ACTION_CONSTRAINT").forEach(name -> constraints.add(translator.value(named(name), spec.step)));
+        configuration
+                .all("ACTION_CONSTRAINT")
+                .forEach(name -> constraints.add(translator.value(named(name), spec.step)));
         roots.put(Root.STEP_IS_WITHIN, Term.and(constraints, Place.NOWHERE));
 
         configuration.all("INVARIANT").forEach(this::addInvariant);
@@ -102,7 +100,8 @@ public final class Translation {
         }
         if (has(Root.INVARIANTS)) {
             Term allHold = new Predicates(translator, spec.afterStep).allHold(invariants);
-            roots.compute(Root.INVARIANTS, (_, each) -> Term.ifThenElse(allHold, translator.number(0), each, Place.NOWHERE));
+            roots.compute(
+                    Root.INVARIANTS, (_, each) -> Term.ifThenElse(allHold, translator.number(0), each, Place.NOWHERE));
         }
         if (!liveness.isEmpty()) {
             behaviours.temporal().forEach(conjunct -> fairness.add(temporal.formula(conjunct)));
@@ -157,21 +156,26 @@ public final class Translation {
         if (action instanceof Action.Or or) {
             or.disjuncts().forEach(part -> split(part, around, choices, branches));
         } else if (action instanceof Action.Named named) {
-            UnaryOperator<Action> within = part -> around.apply(new Action.Named(named.definition(), named.arguments(), part));
+            UnaryOperator<Action> within =
+                    part -> around.apply(new Action.Named(named.definition(), named.arguments(), part));
             split(named.body(), within, choices, branches);
-        } else if (action instanceof Action.Quantifier each && each.isExists() && each.set().isConstant() && Values.isListed(each.set().value())) {
+        } else if (action instanceof Action.Quantifier each
+                && each.isExists()
+                && each.set().isConstant()
+                && Values.isListed(each.set().value())) {
             Map<Slot, Integer> more = new LinkedHashMap<>(choices);
             more.put(each.slot(), each.set().value());
             split(each.body(), around, more, branches);
         } else {
-            branches.add(new Branch(Generator.forStates(translator, coverage).generate(around.apply(action), Term.EMIT), choices));
+            branches.add(new Branch(
+                    Generator.forStates(translator, coverage).generate(around.apply(action), Term.EMIT), choices));
         }
     }
 
     /** Whether a root is anything but a constant that lets all pass. */
     public boolean has(Root root) {
         Term term = roots.getOrDefault(root, Term.TRUE);
-return !term.is(Values.TRUE) && !term.is(Values.small(0));
+        return !term.is(Values.TRUE) && !term.is(Values.small(0));
     }
 
     /** Whether some term of the search or of liveness reads a slot, or has a mark. */
@@ -219,7 +223,8 @@ return !term.is(Values.TRUE) && !term.is(Values.small(0));
     private void addInvariant(String name) {
         Meaning invariant = named(name);
         if (!temporal.isPredicate(invariant)) {
-            throw spec.configuration.error("the invariant " + name + " is not a state predicate: it has primes or temporal operators");
+            throw spec.configuration.error(
+                    "the invariant " + name + " is not a state predicate: it has primes or temporal operators");
         }
         addInvariant(name, invariant);
     }
@@ -231,8 +236,11 @@ return !term.is(Values.TRUE) && !term.is(Values.small(0));
 
     private void addProperty(String name) {
         Meaning property = named(name);
-        if (temporal.isPredicate(property) && !translator.value(property, spec.step).isConstant()) {
-            spec.surroundings().print(TlcMessages.warning("the PROPERTY " + name + " is only about the initial states; did you mean INVARIANT?"));
+        if (temporal.isPredicate(property)
+                && !translator.value(property, spec.step).isConstant()) {
+            spec.surroundings()
+                    .print(TlcMessages.warning(
+                            "the PROPERTY " + name + " is only about the initial states; did you mean INVARIANT?"));
         }
         addConjuncts(name, property);
     }
@@ -243,7 +251,9 @@ return !term.is(Values.TRUE) && !term.is(Values.small(0));
                 add(Root.INITIAL_PROPERTIES, new Check(name, false), translator.value(conjunct, spec.afterStep));
             } else if (!temporal.isTemporal(conjunct)) {
                 throw spec.configuration.error("the property " + name + " is an action; write [][A]_v for it");
-            } else if (conjunct instanceof Form implication && implication.name.equals("=>") && isGiven(implication.argument(0))) {
+            } else if (conjunct instanceof Form implication
+                    && implication.name.equals("=>")
+                    && isGiven(implication.argument(0))) {
                 addConjuncts(name, implication.argument(1));
             } else if (conjunct instanceof Form always && always.name.equals("[]")) {
                 temporal.conjuncts(always.argument(0)).forEach(part -> addAlways(name, always, part));
@@ -268,7 +278,8 @@ return !term.is(Values.TRUE) && !term.is(Values.small(0));
         } else if (!temporal.isTemporal(formula)) {
             // A search leaves out stuttering steps. SANY misses an action that reaches [] as an argument.
             if (!(temporal.shape(formula) instanceof Form square && square.name.equals("$SquareAct"))) {
-                throw spec.configuration.error("in the property " + name + ", an action follows []; write [][A]_v for it");
+                throw spec.configuration.error(
+                        "in the property " + name + ", an action follows []; write [][A]_v for it");
             }
             add(Root.STEP_PROPERTIES, new Check(name, false), translator.value(formula, spec.step));
         } else if (formula instanceof Form inner && inner.name.equals("[]")) {

@@ -50,12 +50,18 @@ final class Translator {
 
     private int depth;
 
-    Translator(Modules modules, Bindings bindings, Values values, Surroundings surroundings, Map<String, Host> extensions) {
+    Translator(
+            Modules modules,
+            Bindings bindings,
+            Values values,
+            Surroundings surroundings,
+            Map<String, Host> extensions) {
         this.modules = modules;
         this.values = values;
         this.surroundings = surroundings;
         this.extensions = extensions;
-        variables = new Variables(modules.variables().stream().map(name -> name.name()).toList());
+        variables = new Variables(
+                modules.variables().stream().map(name -> name.name()).toList());
         unfolder = new Unfolder(bindings, modules.variables(), values);
     }
 
@@ -88,8 +94,10 @@ final class Translator {
             case Closure closure -> once(closure(closure, where), closure.scope, where, false);
             case Meaning.Variable variable ->
                 now == null
-                        ? failure(variables.names().get(variable.index) + " has no value here: it is primed"
-                                + " outside an action, or stands where a constant is expected", variable.place)
+                        ? failure(
+                                variables.names().get(variable.index) + " has no value here: it is primed"
+                                        + " outside an action, or stands where a constant is expected",
+                                variable.place)
                         : Term.read(now.slots.get(variable.index), variable.place);
             case InstanceVariable variable ->
                 now != null && now.quantifies(variable)
@@ -165,7 +173,8 @@ final class Translator {
 
     /** The value of a term that reads no slot; empty if it does, or if it fails. */
     OptionalInt constant(Term term) {
-        if (!term.reads().areAll(slot -> slot.kind() == Slot.Kind.MARK && slot != Slot.STATEFUL && slot != Slot.TEMPORAL)) {
+        if (!term.reads()
+                .areAll(slot -> slot.kind() == Slot.Kind.MARK && slot != Slot.STATEFUL && slot != Slot.TEMPORAL)) {
             return OptionalInt.empty();
         }
         int height = values.height();

@@ -98,8 +98,8 @@ final class Unfolder {
         if (!(argument instanceof Expression.OperatorArgument(Symbol symbol))) {
             return new Closure(argument, scope);
         }
-Meaning passed = symbol instanceof Name name ? scope.find(name) : null;
-if (passed != null) {
+        Meaning passed = symbol instanceof Name name ? scope.find(name) : null;
+        if (passed != null) {
             return passed;
         }
         return new Operator(symbol, symbol instanceof Definition definition ? scope.home(definition.free()) : root);
@@ -146,7 +146,7 @@ if (passed != null) {
 
     private Meaning apply(Symbol symbol, Scope scope, List<Meaning> arguments, Place place, Scope caller) {
         Meaning meaning = symbol instanceof Name name ? scope.find(name) : null;
-if (meaning != null) {
+        if (meaning != null) {
             return apply(meaning, arguments, place, caller);
         }
         return switch (bindings.of(symbol)) {
@@ -165,19 +165,22 @@ if (meaning != null) {
                     case Symbol.Builtin(String name) -> new Form(name, arguments, place, caller);
                     case Definition definition ->
                         invocation(definition, scope.home(definition.free()), arguments, place, caller);
-                    case Name name when variables.contains(name) -> new Meaning.Variable(variables.indexOf(name), place);
-                    case Name name -> new Closure(new Expression.Unusable(name.name() + " outside its scope", place), root);
+                    case Name name
+                    when variables.contains(name) -> new Meaning.Variable(variables.indexOf(name), place);
+                    case Name name ->
+                        new Closure(new Expression.Unusable(name.name() + " outside its scope", place), root);
                 };
         };
     }
 
-    private Invocation invocation(Definition definition, Scope home, List<Meaning> arguments, Place place, Scope caller) {
+    private Invocation invocation(
+            Definition definition, Scope home, List<Meaning> arguments, Place place, Scope caller) {
         return new Invocation(definition, bindings.isRecursive(definition), home, arguments, place, caller);
     }
 
     private Meaning lookUp(Map<List<Value>, Value> results, List<Meaning> arguments, Place place, Scope caller) {
         Value plain = results.get(List.of());
-if (plain != null) {
+        if (plain != null) {
             return new Known(Term.constant(Trees.valueOf(values, plain)));
         }
         Map<Value, Value> table = new HashMap<>();

@@ -69,7 +69,9 @@ record Use(Translator translator, Form form, Where where) {
         for (Term operand : operands) {
             arguments.add(new Known(operand));
             List<Slot> slots = operand.reads().slots();
-            scope = slots.isEmpty() || slots.getLast().kind() != Slot.Kind.BOUND ? scope : scope.anchoredAt(slots.getLast());
+            scope = slots.isEmpty() || slots.getLast().kind() != Slot.Kind.BOUND
+                    ? scope
+                    : scope.anchoredAt(slots.getLast());
         }
         return translator.value(translator.unfolder.apply(form.argument(index), arguments, place(), scope), where);
     }

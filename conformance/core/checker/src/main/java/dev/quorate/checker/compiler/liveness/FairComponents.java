@@ -49,14 +49,17 @@ final class FairComponents {
         numbers = new int[product.size()];
         demands.add(new Demand(null, (_, _) -> true));
         for (Formula promise : product.tableau.promises) {
-            demands.add(new Demand(null, (node, edge) -> !product.move(node, edge).putOff().contains(promise)));
+            demands.add(new Demand(
+                    null, (node, edge) -> !product.move(node, edge).putOff().contains(promise)));
         }
         for (Fairness each : fairness) {
             Edges request = product.where(atoms.of(each.request()));
             if (each.response().equals(Formula.Or.FALSE)) {
                 neverAllowed.add(request);
             } else {
-                demands.add(new Demand(each.request().equals(Formula.And.TRUE) ? null : request, product.where(atoms.of(each.response()))));
+                demands.add(new Demand(
+                        each.request().equals(Formula.And.TRUE) ? null : request,
+                        product.where(atoms.of(each.response()))));
             }
         }
     }
@@ -175,8 +178,8 @@ final class FairComponents {
             Demand demand = demands.get(i);
             if (has(component, demand.response)) {
                 continue;
-}
-if (demand.request == null) {
+            }
+            if (demand.request == null) {
                 Collections.swap(demands, 0, i);
                 return false;
             } else if (has(component, demand.request)) {

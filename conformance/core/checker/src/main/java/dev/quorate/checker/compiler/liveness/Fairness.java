@@ -18,7 +18,9 @@ record Fairness(Formula request, Formula response) {
         for (Formula part : formula.disjuncts()) {
             if (part instanceof Always(Eventually(Formula often)) && !often.isTemporal()) {
                 responses.add(often);
-            } else if (part instanceof Eventually(Always(Formula lasting)) && !lasting.isTemporal() && requests.isEmpty()) {
+            } else if (part instanceof Eventually(Always(Formula lasting))
+                    && !lasting.isTemporal()
+                    && requests.isEmpty()) {
                 requests.add(lasting.negated());
             } else {
                 return Optional.empty();

@@ -10,12 +10,12 @@ public sealed interface Formula {
     record Atom(Term term, boolean isTrue) implements Formula {}
 
     record And(List<Formula> parts) implements Formula {
-static final Formula TRUE = new And(List.of());
-}
+        static final Formula TRUE = new And(List.of());
+    }
 
     record Or(List<Formula> parts) implements Formula {
-static final Formula FALSE = new Or(List.of());
-}
+        static final Formula FALSE = new Or(List.of());
+    }
 
     record Always(Formula part) implements Formula {}
 
@@ -56,7 +56,8 @@ static final Formula FALSE = new Or(List.of());
     private boolean isAboutTheEnd() {
         return this instanceof Always(Eventually _)
                 || this instanceof Eventually(Always _)
-                || ((this instanceof And || this instanceof Or) && parts().stream().allMatch(Formula::isAboutTheEnd));
+                || ((this instanceof And || this instanceof Or)
+                        && parts().stream().allMatch(Formula::isAboutTheEnd));
     }
 
     default Formula negated() {
@@ -87,7 +88,9 @@ static final Formula FALSE = new Or(List.of());
     }
 
     default boolean isTemporal() {
-        return this instanceof Always || this instanceof Eventually || parts().stream().anyMatch(Formula::isTemporal);
+        return this instanceof Always
+                || this instanceof Eventually
+                || parts().stream().anyMatch(Formula::isTemporal);
     }
 
     default void addAtoms(List<Term> terms) {

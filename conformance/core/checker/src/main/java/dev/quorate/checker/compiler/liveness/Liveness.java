@@ -76,7 +76,9 @@ public final class Liveness {
         if (!isPrepared) {
             Product product = new Product(graph, new Tableau(Formula.And.TRUE), atoms);
             new FairComponents(product, fairnessIn(spec), atoms)
-                    .find(IntArrayList.wrap(IntStream.range(0, graph.size()).toArray()), component -> mark(component, onFairCycle));
+                    .find(
+                            IntArrayList.wrap(IntStream.range(0, graph.size()).toArray()),
+                            component -> mark(component, onFairCycle));
             isPrepared = true;
         }
     }
@@ -89,24 +91,29 @@ public final class Liveness {
     }
 
     private static List<Fairness> fairnessIn(Formula formula) {
-        return formula.conjuncts().stream().flatMap(part -> Fairness.of(part).stream()).toList();
+        return formula.conjuncts().stream()
+                .flatMap(part -> Fairness.of(part).stream())
+                .toList();
     }
 
     private Optional<Lasso> satisfying(Formula formula) {
         Formula whole = Formula.and(List.of(formula, spec));
-        Tableau tableau = new Tableau(Formula.and(
-                whole.conjuncts().stream().filter(part -> Fairness.of(part).isEmpty()).toList()));
+        Tableau tableau = new Tableau(Formula.and(whole.conjuncts().stream()
+                .filter(part -> Fairness.of(part).isEmpty())
+                .toList()));
         Product product = new Product(graph, tableau, atoms);
         IntArrayList nodes = new IntArrayList();
-        tableau.recurrent().stream().forEach(node -> onFairCycle.stream().forEach(state -> nodes.add(product.node(state, node))));
+        tableau.recurrent().stream()
+                .forEach(node -> onFairCycle.stream().forEach(state -> nodes.add(product.node(state, node))));
         FairComponents components = new FairComponents(product, fairnessIn(whole), atoms);
         BitSet accepted = new BitSet();
         components.find(nodes, component -> mark(component, accepted));
         if (accepted.isEmpty()) {
             return Optional.empty();
         }
-        IntList starts = IntArrayList.wrap(
-                IntStream.range(0, graph.initialStates()).map(state -> product.node(state, 0)).toArray());
+        IntList starts = IntArrayList.wrap(IntStream.range(0, graph.initialStates())
+                .map(state -> product.node(state, 0))
+                .toArray());
         IntList path = shortestPath(product, starts, product::exists, accepted::get);
         if (path.isEmpty()) {
             return Optional.empty();

@@ -71,7 +71,9 @@ final class Product {
 
     int target(int node, int edge) {
         int step = step(node, edge);
-        return node(step == StateGraph.STUTTER ? state(node) : graph.target(step), move(node, edge).target());
+        return node(
+                step == StateGraph.STUTTER ? state(node) : graph.target(step),
+                move(node, edge).target());
     }
 
     boolean exists(int node, int edge) {

@@ -33,7 +33,8 @@ final class Tableau {
     record Move(Formula label, int target, Set<Formula> putOff) {}
 
     /** A move while it is put together. */
-    private record Draft(List<Formula> open, Set<Formula> seen, List<Formula> label, Set<Formula> later, Set<Formula> putOff) {
+    private record Draft(
+            List<Formula> open, Set<Formula> seen, List<Formula> label, Set<Formula> later, Set<Formula> putOff) {
         Draft with(Formula formula) {
             Draft copy = new Draft(
                     new ArrayList<>(open),
@@ -50,7 +51,10 @@ final class Tableau {
         numberOf(new LinkedHashSet<>(formula.conjuncts()));
         for (int node = 0; node < nodes.size(); node++) {
             Set<Move> found = new LinkedHashSet<>();
-            expand(new Draft(new ArrayList<>(nodes.get(node)), Set.of(), List.of(), Set.of(), Set.of()).with(Formula.And.TRUE), found);
+            expand(
+                    new Draft(new ArrayList<>(nodes.get(node)), Set.of(), List.of(), Set.of(), Set.of())
+                            .with(Formula.And.TRUE),
+                    found);
             moves.add(List.copyOf(found));
         }
     }
@@ -71,8 +75,8 @@ final class Tableau {
             Formula formula = draft.open.removeFirst();
             if (!draft.seen.add(formula)) {
                 continue;
-}
-if (!formula.isTemporal()) {
+            }
+            if (!formula.isTemporal()) {
                 draft.label.add(formula);
             } else if (formula instanceof Formula.And) {
                 draft.open.addAll(formula.parts());
@@ -110,8 +114,8 @@ if (!formula.isTemporal()) {
                     .flatMap(from -> moves.get(from).stream())
                     .filter(move -> reached.get(move.target).get(home))
                     .toList();
-            boolean keepsPromises =
-                    promises.stream().allMatch(promise -> around.stream().anyMatch(move -> !move.putOff.contains(promise)));
+            boolean keepsPromises = promises.stream()
+                    .allMatch(promise -> around.stream().anyMatch(move -> !move.putOff.contains(promise)));
             recurrent.set(node, !around.isEmpty() && keepsPromises);
         }
         return recurrent;

@@ -49,7 +49,8 @@ final class BreadthFirst {
     /** Whether one worker must do the next round alone. */
     private boolean mustBeAlone;
 
-    BreadthFirst(Translation model, @Nullable Group group, Options options, Memory memory, @Nullable Observer observer) {
+    BreadthFirst(
+            Translation model, @Nullable Group group, Options options, Memory memory, @Nullable Observer observer) {
         this.model = model;
         this.group = group;
         this.options = options;
@@ -116,7 +117,7 @@ final class BreadthFirst {
             }
         }
         Ending ending = graph.ending();
-if (ending != null) {
+        if (ending != null) {
             return Optional.of(selfCheck.confirmed(found(ending)));
         }
         return isCutShort() && !surroundings.isExiting() ? Optional.empty() : cycles.findInAll();
@@ -140,7 +141,8 @@ if (ending != null) {
     /** Expands some of the next states. */
     private void expand(Crew crew, int level, long endOfLevel) {
         TimeLimit.check();
-        progress.report(() -> String.format("%,d states generated, %,d distinct", graph.generated(), graph.states.size()));
+        progress.report(
+                () -> String.format("%,d states generated, %,d distinct", graph.generated(), graph.states.size()));
         makeRoom();
         if (next > 4 * lastRetry) {
             lastRetry = next;

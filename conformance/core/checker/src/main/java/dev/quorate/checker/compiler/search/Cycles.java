@@ -72,8 +72,13 @@ final class Cycles {
             for (Map.Entry<String, List<Formula>> property : model.liveness().entrySet()) {
                 Optional<Lasso> lasso = liveness.violating(Formula.and(property.getValue()));
                 if (lasso.isPresent()) {
-                    List<int[]> trace = lasso.get().states().intStream().mapToObj(graph.states::get).toList();
-                    return Optional.of(new Found(new Problem.Cycle(property.getKey(), lasso.get().loop()), trace, false));
+                    List<int[]> trace = lasso.get()
+                            .states()
+                            .intStream()
+                            .mapToObj(graph.states::get)
+                            .toList();
+                    return Optional.of(new Found(
+                            new Problem.Cycle(property.getKey(), lasso.get().loop()), trace, false));
                 }
             }
             hasFairBehaviour = !isWhole || liveness.hasFairBehaviour();

@@ -23,7 +23,8 @@ final class Disk implements AutoCloseable {
     /** An area full of zeros. */
     @SuppressWarnings("MustBeClosedChecker") // The area keeps the arena, and this object closes it.
     synchronized Area allocate(long bytes) {
-        try (FileChannel file = FileChannel.open(Files.createTempFile("quorate-", ".states"), READ, WRITE, DELETE_ON_CLOSE)) {
+        try (FileChannel file =
+                FileChannel.open(Files.createTempFile("quorate-", ".states"), READ, WRITE, DELETE_ON_CLOSE)) {
             Arena arena = Arena.ofShared();
             Area area = new Area(file.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena), arena);
             areas.add(area);

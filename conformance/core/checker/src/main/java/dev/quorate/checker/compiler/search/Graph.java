@@ -123,7 +123,13 @@ final class Graph implements StateGraph {
     private void addStep(long parent, int known, int[] candidates, int start) {
         boolean differs = mayMerge
                 && known != Fingerprints.ABSENT
-                && !Arrays.equals(candidates, start, start + width, states.page(known), states.offset(known), states.offset(known) + width);
+                && !Arrays.equals(
+                        candidates,
+                        start,
+                        start + width,
+                        states.page(known),
+                        states.offset(known),
+                        states.offset(known) + width);
         hasMerged |= differs;
         if (parent < 0 || (known == parent && !differs)) {
             return;

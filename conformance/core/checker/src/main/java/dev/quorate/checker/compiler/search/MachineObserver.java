@@ -71,7 +71,8 @@ final class MachineObserver implements Observer {
         List<MachineStep> steps = new AbstractList<>() {
             @Override
             public MachineStep get(int index) {
-                return new MachineStep(new Trees(values).tree(events.getInt(index)), edges.getLong(index), places.getLong(index));
+                return new MachineStep(
+                        new Trees(values).tree(events.getInt(index)), edges.getLong(index), places.getLong(index));
             }
 
             @Override

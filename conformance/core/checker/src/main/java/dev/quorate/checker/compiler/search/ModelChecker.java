@@ -1,40 +1,20 @@
 package dev.quorate.checker.compiler.search;
 
-import dev.quorate.checker.compiler.code.Host;
-import dev.quorate.checker.compiler.code.Program;
-import dev.quorate.checker.compiler.code.Term;
-import dev.quorate.checker.compiler.front.Source;
-import dev.quorate.checker.compiler.front.Spec;
-import dev.quorate.checker.compiler.front.Surroundings;
-import dev.quorate.checker.compiler.front.Translation;
-import dev.quorate.checker.compiler.search.Problem.Found;
-import dev.quorate.checker.compiler.syntax.Modules.Assumption;
-import dev.quorate.checker.compiler.values.Failure;
-import dev.quorate.checker.compiler.values.Group;
-import dev.quorate.checker.compiler.values.Trees;
 import dev.quorate.checker.graph.Place;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TimeLimit;
-import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcResult;
-import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.value.Value;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a model: its assumptions, its states or some random behaviours, its liveness, and its postconditions.
@@ -69,7 +49,8 @@ public record ModelChecker(Model model, List<Path> library, TlcOptions tlc, Opti
                 tlc.timeout(),
                 Crew.STACK_BYTES,
                 run::result,
-                () -> TlcResult.undecided(TimeLimit.message(tlc.timeout()), 0, tlc.timeout().orElse(Duration.ZERO)));
+                () -> TlcResult.undecided(
+                        TimeLimit.message(tlc.timeout()), 0, tlc.timeout().orElse(Duration.ZERO)));
         return new Search(result, run.steps(), this::pathsTo);
     }
 
@@ -80,13 +61,16 @@ public record ModelChecker(Model model, List<Path> library, TlcOptions tlc, Opti
      */
     public SpecSteps steps(SpecSteps.Kind kind) {
         Search search = search(Optional.of(kind));
-        return search.steps().orElseThrow(() -> new BadInputException(model + ": " + search.result().message()));
+        return search.steps()
+                .orElseThrow(() ->
+                        new BadInputException(model + ": " + search.result().message()));
     }
 
     /** Searches again, until it has reached the places. */
     private List<List<Map<String, Value>>> pathsTo(List<Place> places) {
         long last = places.stream().mapToLong(Place::state).max().orElse(0);
-        Run run = new Run(new ModelChecker(model, library, tlc, options.withMostStates(last), _ -> {}), Optional.empty());
+        Run run =
+                new Run(new ModelChecker(model, library, tlc, options.withMostStates(last), _ -> {}), Optional.empty());
         return TimeLimit.within(Optional.empty(), Crew.STACK_BYTES, () -> run.pathsTo(places), List::of);
     }
 }

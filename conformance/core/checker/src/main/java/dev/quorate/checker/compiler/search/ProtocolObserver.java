@@ -67,9 +67,10 @@ final class ProtocolObserver implements Observer {
     static int variable(Spec spec, String name) {
         int index = spec.variables().names().indexOf(name);
         if (index < 0) {
-            throw new BadInputException("the spec has no variable \"" + name + "\"; `quorate conform` needs the variables"
-                    + " nodes, network and event. To check code against any other spec, use"
-                    + " Quorate.spec(...).isFollowedBy(...) in a JUnit test");
+            throw new BadInputException(
+                    "the spec has no variable \"" + name + "\"; `quorate conform` needs the variables"
+                            + " nodes, network and event. To check code against any other spec, use"
+                            + " Quorate.spec(...).isFollowedBy(...) in a JUnit test");
         }
         return index;
     }
@@ -107,7 +108,8 @@ final class ProtocolObserver implements Observer {
             return true;
         }
         for (int i = isSet ? 0 : 1; i < values.size(network); i++) {
-            int message = isSet ? values.part(network, i) : Functions.peek(values, values.part(network, i), Values.small(1));
+            int message =
+                    isSet ? values.part(network, i) : Functions.peek(values, values.part(network, i), Values.small(1));
             int to = message == 0 ? 0 : Functions.peek(values, message, toField);
             if (message != 0 && (to == name || Values.isListed(to))) {
                 isNew |= seen.add(pair(key, values.hash(message)));
@@ -155,7 +157,9 @@ final class ProtocolObserver implements Observer {
             if (all[at + EVENT] == event) {
                 isWithin |= all[at + IS_WITHIN] == 1;
                 isStrange |= changesOthers(all[at + NODES], acting);
-                key = pair(key, pair(values.hash(Functions.peek(values, all[at + NODES], acting)), change(all[at + NETWORK])));
+                key = pair(
+                        key,
+                        pair(values.hash(Functions.peek(values, all[at + NODES], acting)), change(all[at + NETWORK])));
             }
         }
         if (isStrange || (acting != 0 && isNew(key))) {
@@ -200,7 +204,8 @@ final class ProtocolObserver implements Observer {
         }
         if (known == null) {
             int[] messages = Values.isListed(network) ? Listing.elements(values, network) : new int[0];
-            alwaysThere.put(step, Arrays.stream(messages).mapToLong(values::hash).toArray());
+            alwaysThere.put(
+                    step, Arrays.stream(messages).mapToLong(values::hash).toArray());
         } else if (isMissing) {
             alwaysThere.put(step, Arrays.stream(known).filter(this::isThere).toArray());
         }

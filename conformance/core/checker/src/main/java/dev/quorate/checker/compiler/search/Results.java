@@ -8,7 +8,6 @@ import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.values.Failure;
 import dev.quorate.checker.compiler.values.Printer;
 import dev.quorate.checker.compiler.values.Trees;
-import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.SourceLine;
 import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
@@ -70,12 +69,27 @@ final class Results {
     }
 
     TlcResult falseAssumption(Assumption assumption) {
-        String message = "Assumption %sat %s is false.".formatted(assumption.name().map(name -> name + " ").orElse(""), assumption.place());
-        return result(Verdict.VIOLATED, ASSUMPTION, "assumption", message, List.of(assumption.place()), List.of(), OptionalInt.empty());
+        String message = "Assumption %sat %s is false."
+                .formatted(assumption.name().map(name -> name + " ").orElse(""), assumption.place());
+        return result(
+                Verdict.VIOLATED,
+                ASSUMPTION,
+                "assumption",
+                message,
+                List.of(assumption.place()),
+                List.of(),
+                OptionalInt.empty());
     }
 
     TlcResult falsePostcondition(String name) {
-        return result(Verdict.VIOLATED, ASSUMPTION, name, "Postcondition " + name + " is false.", List.of(), List.of(), OptionalInt.empty());
+        return result(
+                Verdict.VIOLATED,
+                ASSUMPTION,
+                name,
+                "Postcondition " + name + " is false.",
+                List.of(),
+                List.of(),
+                OptionalInt.empty());
     }
 
     TlcResult of(Found found) {
@@ -96,11 +110,17 @@ final class Results {
         String message = TlcMessages.withoutEnvironment(String.valueOf(failure.getMessage()));
         List<Place> places = failure.places();
         return switch (failure.cause()) {
-            case ASSERTION -> result(Verdict.VIOLATED, ASSERTION, "assertion", message, places, found.trace(), OptionalInt.empty());
-            case ERROR, DEPTH -> result(Verdict.ERROR, EVALUATION, null, message, places, found.trace(), OptionalInt.empty());
+            case ASSERTION ->
+                result(Verdict.VIOLATED, ASSERTION, "assertion", message, places, found.trace(), OptionalInt.empty());
+            case ERROR, DEPTH ->
+                result(Verdict.ERROR, EVALUATION, null, message, places, found.trace(), OptionalInt.empty());
             case UNSUPPORTED -> {
-                String where = Objects.requireNonNull(source).lines(places).stream().findFirst().map(line -> line + ": ").orElse("");
-                yield result(Verdict.INVALID, UNSUPPORTED, null, where + message, List.of(), List.of(), OptionalInt.empty());
+                String where = Objects.requireNonNull(source).lines(places).stream()
+                        .findFirst()
+                        .map(line -> line + ": ")
+                        .orElse("");
+                yield result(
+                        Verdict.INVALID, UNSUPPORTED, null, where + message, List.of(), List.of(), OptionalInt.empty());
             }
         };
     }

@@ -1,7 +1,6 @@
 package dev.quorate.checker.compiler.search;
 
 import dev.quorate.checker.compiler.code.Program;
-import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.front.Source;
 import dev.quorate.checker.compiler.front.Spec;
@@ -23,7 +22,6 @@ import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.value.Value;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +59,11 @@ final class Run {
             } catch (Failure | StackOverflowError e) {
                 return results.of(new Found(Problem.of(e), List.of(), false));
             } finally {
-                spec.values().heap().missedKey().ifPresent(key -> warn("an EXCEPT at " + key + " was outside its function's domain, and had no effect"));
+                spec.values()
+                        .heap()
+                        .missedKey()
+                        .ifPresent(key ->
+                                warn("an EXCEPT at " + key + " was outside its function's domain, and had no effect"));
             }
         } catch (BadInputException e) {
             return TlcResult.invalid(String.valueOf(e.getMessage()));
@@ -128,7 +130,8 @@ final class Run {
     /** Only the plain interpreter knows where a failure is. */
     private static int evaluate(Spec spec, Term term) {
         try {
-            return Program.evaluate(spec.values(), spec.variables(), term, term.hasEffect() ? Program.Mode.PLAIN : Program.Mode.TIERED);
+            return Program.evaluate(
+                    spec.values(), spec.variables(), term, term.hasEffect() ? Program.Mode.PLAIN : Program.Mode.TIERED);
         } catch (Failure e) {
             if (term.hasEffect()) {
                 throw e;
@@ -150,7 +153,8 @@ final class Run {
 
     private TlcResult search(Translation model, Memory memory, boolean hasPostcondition) {
         Spec spec = model.spec();
-        Observer observer = kind.map(wanted -> wanted == SpecSteps.Kind.PROTOCOL ? new ProtocolObserver(spec) : new MachineObserver(spec))
+        Observer observer = kind.map(wanted ->
+                        wanted == SpecSteps.Kind.PROTOCOL ? new ProtocolObserver(spec) : new MachineObserver(spec))
                 .orElse(null);
         BreadthFirst search = prepare(model, memory, observer);
         Graph graph = search.graph;
@@ -163,7 +167,8 @@ final class Run {
         if (found.isPresent()) {
             return results.of(found.get());
         } else if (graph.states.size() > 0 && !model.behaviours().hasNext()) {
-            throw spec.configuration().error("there is no next-state relation: it needs NEXT, or a SPECIFICATION with [][Next]_vars");
+            throw spec.configuration()
+                    .error("there is no next-state relation: it needs NEXT, or a SPECIFICATION with [][Next]_vars");
         } else if (spec.surroundings().isExiting() && search.isCutShort()) {
             String why = "the spec has ended the search early, with TLCSet(\"exit\", TRUE)";
             // A trace spec ends when it has matched its log, and its postcondition says so.
@@ -171,13 +176,13 @@ final class Run {
         } else if (search.isCutShort()) {
             return results.undecided("there are too many states" + results.howFar(job.tlc()));
         }
-        TlcResult result = results.verified()
-                .withNeverFired(neverFired(model, search.program, graph.hasSteps()));
+        TlcResult result = results.verified().withNeverFired(neverFired(model, search.program, graph.hasSteps()));
         boolean maySplit = model.has(Root.VIEW) && model.reads(spec.variables().nextLevel());
         if (!model.liveness().isEmpty() && (graph.hasMerged() || maySplit)) {
             if (!job.tlc().acceptsView()) {
-                return results.undecided("The search has found no violation, but " + MERGED
-                        + ".\nCheck it in a model without VIEW and SYMMETRY. For a folder, --accept-view takes this answer.");
+                return results.undecided(
+                        "The search has found no violation, but " + MERGED
+                                + ".\nCheck it in a model without VIEW and SYMMETRY. For a folder, --accept-view takes this answer.");
             }
             result = result.onlyTested(MERGED);
         }
@@ -200,14 +205,22 @@ final class Run {
         if (found.isPresent()) {
             return results.of(found.get());
         } else if (!simulation.hasInitialStates()) {
-            throw model.spec().configuration().error("No initial state satisfies the initial predicate and the CONSTRAINT, so there is nothing to simulate.");
+            throw model.spec()
+                    .configuration()
+                    .error(
+                            "No initial state satisfies the initial predicate and the CONSTRAINT, so there is nothing to simulate.");
         }
         TlcResult result = results.verified()
                 .withNeverFired(neverFired(model, simulation.program, simulation.taken() > 0))
-                .onlyTested(String.format(Locale.ROOT, "random behaviours of %.1f steps on average, with %s", (double) simulation.taken() / walks.behaviours(), walks));
+                .onlyTested(String.format(
+                        Locale.ROOT,
+                        "random behaviours of %.1f steps on average, with %s",
+                        (double) simulation.taken() / walks.behaviours(),
+                        walks));
         return model.liveness().isEmpty()
                 ? result
-                : result.lacking("the liveness in " + String.join(", ", new TreeSet<>(model.liveness().keySet()))
+                : result.lacking("the liveness in "
+                        + String.join(", ", new TreeSet<>(model.liveness().keySet()))
                         + ", because a simulation tests only []P and [][A]_v");
     }
 
@@ -234,6 +247,8 @@ final class Run {
             boolean isWanted = Fingerprint.of(trees.tree(steps.machine.next(event))) == place.event();
             return !(isWanted && path.add(steps.next()));
         });
-        return path.stream().map(state -> trees.state(spec.variables().names(), state)).toList();
+        return path.stream()
+                .map(state -> trees.state(spec.variables().names(), state))
+                .toList();
     }
 }

@@ -54,7 +54,8 @@ final class SelfCheck {
     void compare(int[] state, int level) {
         Steps other = plain();
         long before = System.nanoTime();
-        if (!model.isSequential() && !silently(() -> digest(fast, state, level, false) == digest(other, state, level, true))) {
+        if (!model.isSequential()
+                && !silently(() -> digest(fast, state, level, false) == digest(other, state, level, true))) {
             throw new EngineError("The two back ends disagree about the steps from "
                     + new Trees(values).state(model.spec().variables().names(), state));
         }
@@ -76,7 +77,9 @@ final class SelfCheck {
                 }
                 boolean isWithin = steps.isWithin();
                 int view = isWithin ? Listing.settled(values, steps.machine.run(Root.VIEW.index())) : 0;
-                digest[0] = Hashes.key(Hashes.key(digest[0], view), String.valueOf(steps.checkAll()).hashCode());
+                digest[0] = Hashes.key(
+                        Hashes.key(digest[0], view),
+                        String.valueOf(steps.checkAll()).hashCode());
                 return true;
             });
         } catch (Failure | StackOverflowError e) {
@@ -92,7 +95,8 @@ final class SelfCheck {
      * @throws EngineError if the plain interpreter does not find it
      */
     Found confirmed(Found found) {
-        if (found.problem() instanceof Problem.Cycle || (model.isSequential() && !(found.problem() instanceof Failed))) {
+        if (found.problem() instanceof Problem.Cycle
+                || (model.isSequential() && !(found.problem() instanceof Failed))) {
             return found;
         }
         Problem again = silently(() -> repeat(found));

@@ -63,20 +63,24 @@ final class Simulation {
         random = new SplittableRandom(walks.seed());
         List<Branch> branches = model.branches();
         values.heap().pin();
-        program = model.program(Program.Mode.TIERED, branches.stream().map(Branch::successors).toList());
+        program = model.program(
+                Program.Mode.TIERED, branches.stream().map(Branch::successors).toList());
         steps = new Steps(model, program, values);
         if (branches.stream().mapToDouble(this::countChoices).sum() > MOST_CHOICES) {
             choices.add(new Choice(Root.NEXT.index(), List.of(), new int[0]));
         } else {
             for (int i = 0; i < branches.size(); i++) {
                 Map<Slot, Integer> sets = branches.get(i).choices();
-                addChoices(Root.values().length + i, List.copyOf(sets.keySet()), List.copyOf(sets.values()), new int[0]);
+                addChoices(
+                        Root.values().length + i, List.copyOf(sets.keySet()), List.copyOf(sets.values()), new int[0]);
             }
         }
         order = IntStream.range(0, choices.size()).toArray();
-        model.spec().surroundings().watch(
-                () -> new Surroundings.Figures(generated, generated, 0, behaviour.size()),
-                () -> behaviour.stream().flatMapToInt(IntStream::of).toArray());
+        model.spec()
+                .surroundings()
+                .watch(
+                        () -> new Surroundings.Figures(generated, generated, 0, behaviour.size()),
+                        () -> behaviour.stream().flatMapToInt(IntStream::of).toArray());
     }
 
     private double countChoices(Branch branch) {
@@ -150,7 +154,9 @@ final class Simulation {
         if (generated == before && model.spec().configuration().checksDeadlock()) {
             end(new Problem.Deadlock());
         }
-        return found == null && !successors.isEmpty() && behaviour.add(successors.get(random.nextInt(successors.size())));
+        return found == null
+                && !successors.isEmpty()
+                && behaviour.add(successors.get(random.nextInt(successors.size())));
     }
 
     private boolean successor() {

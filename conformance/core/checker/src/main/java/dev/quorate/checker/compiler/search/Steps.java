@@ -81,7 +81,8 @@ public final class Steps {
                     .filter(i -> machine.next(i) == 0)
                     .mapToObj(model.spec().variables().names()::get)
                     .collect(Collectors.joining(", "));
-            throw Failure.error(isInitial ? "no initial value is given to " + names : "a step gives no value to " + names);
+            throw Failure.error(
+                    isInitial ? "no initial value is given to " + names : "a step gives no value to " + names);
         }
         machine.settle(variable, Listing.settled(values, machine.next(variable)));
         return machine.next(variable);

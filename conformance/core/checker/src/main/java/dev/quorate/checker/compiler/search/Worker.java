@@ -54,7 +54,13 @@ final class Worker {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    Worker(Translation model, Program program, @Nullable Group group, Values values, Fingerprints seen, @Nullable Observer observer) {
+    Worker(
+            Translation model,
+            Program program,
+            @Nullable Group group,
+            Values values,
+            Fingerprints seen,
+            @Nullable Observer observer) {
         this.values = values;
         this.seen = seen;
         this.observer = observer;
@@ -66,7 +72,9 @@ final class Worker {
         checksDeadlock = model.spec().configuration().checksDeadlock();
         keepsEdges = !model.liveness().isEmpty();
         batch = model.isSequential() || model.reads(Slot.PRINTS) ? 1 : BATCH;
-        skipsStuttering = batch > 1 && observer == null && !model.reads(model.spec().variables().nextLevel());
+        skipsStuttering = batch > 1
+                && observer == null
+                && !model.reads(model.spec().variables().nextLevel());
     }
 
     /** Forgets all that a collection of the heap, or a block that was given up, makes wrong. */
@@ -148,7 +156,8 @@ final class Worker {
         int slot = (int) print & (recent.length - 1);
         boolean isRecent = recent[slot] == print;
         if (isRecent && !keepsEdges) {
-            return true;
+            // A step may be repeated billions of times, while a violation waits in the batch.
+            return ordinal % (BATCH * BATCH) != 0 || endBatch();
         }
         recent[slot] = print;
         int at = block.add(print);
@@ -159,9 +168,11 @@ final class Worker {
         candidates[at + Block.CHANGED] = isRecent ? -1 : changed;
         candidates[at + Block.GENERATED] = block.generated;
         machine.copyNext(candidates, at + Block.STATE);
-        if (block.size - sifted < batch) {
-            return true;
-        }
+        return block.size - sifted < batch || endBatch();
+    }
+
+    /** Returns whether to go on. */
+    private boolean endBatch() {
         sift();
         if (handOver == null) {
             return true;

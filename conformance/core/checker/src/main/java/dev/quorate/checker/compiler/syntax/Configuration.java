@@ -19,7 +19,8 @@ public final class Configuration {
     private static final Set<String> SINGLE =
             Set.of("INIT", "NEXT", "SPECIFICATION", "SYMMETRY", "VIEW", "ALIAS", "CHECK_DEADLOCK");
 
-    private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|<-|-\\d+|\\\\\\w+|[-+*/^<>|&%$#@:?~]+|[=(){}\\[\\],!]");
+    private static final Pattern TOKEN =
+            Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|<-|-\\d+|\\\\\\w+|[-+*/^<>|&%$#@:?~]+|[=(){}\\[\\],!]");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
     private static final Pattern NAME = Pattern.compile("\\w+");
 
@@ -92,7 +93,8 @@ public final class Configuration {
         if (!isKeyword()) {
             throw expected("a keyword");
         } else if (keyword.startsWith("TYPE")) {
-            throw errorHere("TLC would ignore the obsolete keywords TYPE and TYPE_CONSTRAINT; write INVARIANT or CONSTRAINT");
+            throw errorHere(
+                    "TLC would ignore the obsolete keywords TYPE and TYPE_CONSTRAINT; write INVARIANT or CONSTRAINT");
         } else if (keyword.startsWith("_")) {
             throw errorHere("Quorate does not know " + keyword + ". Choose an official TLC with --tla2tools");
         } else if (SINGLE.contains(keyword) && sections.containsKey(keyword)) {
@@ -162,7 +164,8 @@ public final class Configuration {
             advance();
             return Value.of(names.getLast());
         } else if (!NAME.matcher(token).matches() || isKeyword()) {
-            throw expected("a number, a string, a model value or a set. Define any other value in the spec, and use <-");
+            throw expected(
+                    "a number, a string, a model value or a set. Define any other value in the spec, and use <-");
         }
         names.add(token);
         return Value.model(advance());
@@ -241,7 +244,11 @@ public final class Configuration {
     }
 
     private BadInputException errorHere(String message) {
-        long line = 1 + text.chars().limit(start).filter(character -> character == '\n').count();
+        long line = 1
+                + text.chars()
+                        .limit(start)
+                        .filter(character -> character == '\n')
+                        .count();
         return new BadInputException(
                 "%s:%d:%d: %s".formatted(file, line, start - text.lastIndexOf('\n', start - 1), message));
     }

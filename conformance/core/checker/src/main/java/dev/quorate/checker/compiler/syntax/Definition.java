@@ -130,7 +130,8 @@ public final class Definition implements Symbol {
             }
             case Instance instance -> {
                 BitSet inside = freeIn(instance.body());
-                instance.substitutions().forEach(each -> inside.clear(each.name().id()));
+                instance.substitutions()
+                        .forEach(each -> inside.clear(each.name().id()));
                 instance.substitutions().forEach(each -> addFree(each.replacement(), found));
                 found.or(inside);
             }

@@ -21,8 +21,12 @@ public sealed interface Expression {
      * @param form SANY's name for it, such as {@code $BoundedExists}
      * @param self the name by which a recursive function calls itself
      */
-    record Binder(String form, List<Bound> bounds, Expression body, @Nullable Name self, Place place)
-            implements Expression {}
+    record Binder(
+            String form,
+            List<Bound> bounds,
+            Expression body,
+            @Nullable Name self,
+            Place place) implements Expression {}
 
     /** {@code x \in S}, or {@code <<x, y>> \in S}. */
     record Bound(List<Name> names, boolean isTuple, Expression set) {}

@@ -173,6 +173,7 @@ public final class Functions {
     private static boolean hasAt(Values values, int set, int index, int x) {
         boolean mayDifferInForm = values.hasDescription(x) || values.hasDescription(set);
         return index < values.size(set)
-                && (values.part(set, index) == x || (mayDifferInForm && Order.equal(values, values.part(set, index), x)));
+                && (values.part(set, index) == x
+                        || (mayDifferInForm && Order.equal(values, values.part(set, index), x)));
     }
 }

@@ -52,7 +52,8 @@ public final class Graph {
 
     /** The sets of nodes that reach each other, if it is undirected. */
     public int components() {
-        return Sets.of(values, Arrays.stream(nodes).map(node -> reachable(node, true)).toArray());
+        return Sets.of(
+                values, Arrays.stream(nodes).map(node -> reachable(node, true)).toArray());
     }
 
     /** The paths that visit no node twice. */
@@ -69,6 +70,10 @@ public final class Graph {
                 }
             }
         }
-        return Sets.of(values, paths.stream().mapToInt(path -> Sequences.of(values, path.toIntArray())).toArray());
+        return Sets.of(
+                values,
+                paths.stream()
+                        .mapToInt(path -> Sequences.of(values, path.toIntArray()))
+                        .toArray());
     }
 }

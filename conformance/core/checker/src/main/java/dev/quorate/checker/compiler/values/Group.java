@@ -63,12 +63,15 @@ public final class Group {
 
     private static List<int[]> closure(Values values, int[] given, int[] names) {
         IntArrayList positions = IntArrayList.wrap(names);
-        List<int[]> group = new ArrayList<>(List.of(IntStream.range(0, names.length).toArray()));
+        List<int[]> group =
+                new ArrayList<>(List.of(IntStream.range(0, names.length).toArray()));
         Set<IntArrayList> known = new HashSet<>(Set.of(IntArrayList.wrap(group.getFirst())));
         List<int[]> generators = new ArrayList<>();
         for (int function : given) {
             int[] renaming = Arrays.stream(names)
-                    .map(name -> Functions.isDefined(values, function, name) ? Functions.apply(values, function, name) : name)
+                    .map(name -> Functions.isDefined(values, function, name)
+                            ? Functions.apply(values, function, name)
+                            : name)
                     .map(positions::indexOf)
                     .toArray();
             if (known.contains(IntArrayList.wrap(renaming))) {
@@ -77,7 +80,8 @@ public final class Group {
             generators.add(renaming);
             for (int i = 0; i < group.size(); i++) {
                 for (int[] generator : generators) {
-                    int[] product = Arrays.stream(group.get(i)).map(j -> generator[j]).toArray();
+                    int[] product =
+                            Arrays.stream(group.get(i)).map(j -> generator[j]).toArray();
                     if (known.add(IntArrayList.wrap(product))) {
                         group.add(product);
                     }

@@ -36,9 +36,10 @@ public final class Json {
                         : nodes.textNode(text);
             }
             case SET -> array(values, Listing.elements(values, value));
-            default -> Sequences.isSequence(values, value)
-                    ? array(values, Sequences.items(values, value))
-                    : object(values, value);
+            default ->
+                Sequences.isSequence(values, value)
+                        ? array(values, Sequences.items(values, value))
+                        : object(values, value);
         };
     }
 
@@ -68,7 +69,8 @@ public final class Json {
         } else if (json.isTextual()) {
             return values.string(json.textValue());
         } else if (json.isContainerNode()) {
-            int[] items = json.valueStream().mapToInt(item -> valueOf(values, item)).toArray();
+            int[] items =
+                    json.valueStream().mapToInt(item -> valueOf(values, item)).toArray();
             int[] names = json.propertyStream()
                     .mapToInt(field -> values.string(field.getKey()))
                     .toArray();

@@ -98,10 +98,7 @@ public final class Numbers {
         if (isSmall(x & a & b)) {
             return a <= x && x <= b;
         }
-        return atMost(values, a, b)
-                && !Order.isUntyped(values, x)
-                && atMost(values, a, x)
-                && atMost(values, x, b);
+        return atMost(values, a, b) && !Order.isUntyped(values, x) && atMost(values, a, x) && atMost(values, x, b);
     }
 
     public static int range(Values values, int a, int b) {

@@ -53,7 +53,8 @@ public final class Printer {
             case DIFFERENCE -> infix("(", value, " \\ ", ")");
             case FILTER -> word("{x \\in ").part(value, 0).word(" : ...}");
             case LAMBDA -> word("[x \\in ").part(value, 0).word(" |-> ...]");
-            case EXCEPT -> infix("[", value, " EXCEPT ![", "] = ").part(value, 2).word("]");
+            case EXCEPT ->
+                infix("[", value, " EXCEPT ![", "] = ").part(value, 2).word("]");
         };
     }
 
