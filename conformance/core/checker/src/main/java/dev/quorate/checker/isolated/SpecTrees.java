@@ -167,7 +167,7 @@ final class SpecTrees {
             case SubstInNode instance -> instance(instance.getSubsts(), instance.getBody());
             case APSubstInNode instance -> instance(instance.getSubsts(), instance.getBody());
             case OpApplNode application -> application(application);
-            default -> new Unusable("a part of a proof", place(node));
+            default -> new Unusable("a step below a THEOREM", place(node));
         };
     }
 

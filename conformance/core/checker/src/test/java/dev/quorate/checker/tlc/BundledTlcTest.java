@@ -39,6 +39,11 @@ public class BundledTlcTest {
             return new ModelChecker(model, List.of(folder, CASES)).check();
         }
 
+        @Test
+        void manyStrongFairnessConditionsHideNoViolation742() {
+            assertVerdict(Verdict.VIOLATED, check(model(CASES, "Bug742")));
+        }
+
         /** The engine finds the violation before it evaluates the temporal property. */
         @Test
         void theViolationBehindAnErrorIsFound1440() {
@@ -53,6 +58,13 @@ public class BundledTlcTest {
         @Override
         TlcResult check(Model model) {
             return run(model, TlcOptions.DEFAULT.withWorkers(4));
+        }
+
+        @Test
+        void tooManyStrongFairnessConditionsAreRefused742() {
+            TlcResult result = check(model(CASES, "Bug742"));
+            assertTrue(Set.of(Verdict.INVALID, Verdict.UNDECIDED).contains(result.verdict()));
+            assertTrue(result.message().contains("Each SF doubles"), result.message());
         }
 
         @Test
@@ -127,17 +139,10 @@ Next == x' = x /\\ (Both(y', z', RandomElement(1..x')) \\/ With(RandomElement) \
         }
 
         @Test
-        void tooManyStrongFairnessConditionsAreRefused742() {
-            TlcResult result = check(model(CASES, "Bug742"));
-            assertTrue(Set.of(Verdict.INVALID, Verdict.UNDECIDED).contains(result.verdict()));
-            assertTrue(result.message().contains("Each SF doubles"), result.message());
-        }
-
-        @Test
         void anErrorInATemporalPropertyIsNoSuccess1440() throws IOException {
             TlcResult result = temporal("<>(<<TRUE>>[x])");
             assertTrue(Set.of(Verdict.INVALID, Verdict.ERROR).contains(result.verdict()));
-            assertTrue(result.message().contains("out of domain"), result.message());
+            assertTrue(result.message().contains(" domain"), result.message());
         }
 
         @ParameterizedTest

@@ -170,7 +170,7 @@ class CommandLineTest {
     void aSpecThatCannotBeCheckedIsBadInput() throws IOException {
         assertEnds(2, check(MODEL.replace("CONSTANT N = 5", "")), "the constant N is not assigned a value");
         // An error that shows only during the search has a trace, like a violation.
-        assertEnds(1, check(MODEL + "INVARIANT Nonsense\n"), "expected an integer");
+        assertEnds(1, check(MODEL + "INVARIANT Nonsense\n"), "expected a number");
         Files.writeString(folder.resolve("specs/counter/Counter.tla"), SPEC.replace("x = 0", "x = ("));
         assertEnds(2, check(MODEL), "Parse Error");
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Specs that were written for a newer TLC or for the CommunityModules, on the bundled TLC. */
+/** Specs that were written for a newer TLC or for the CommunityModules. */
 class NewerTlcTest {
     private static final String COUNTER = """
             VARIABLE n
@@ -132,15 +132,15 @@ class NewerTlcTest {
         // An older release has code only for other operators.
         Files.writeString(
                 specs().resolve(ModuleFiles.COMMUNITY_SOURCE), ModuleFiles.communitySource(List.of("IOUtils!atoi")));
-        facts(name, fact).assertEnds(1, "unbounded CHOOSE");
+        facts(name, fact).assertEnds(1, "CHOOSE without");
     }
 
     @Tag("long")
     @Test
-    void aSampleThatTlcTakesForAStateFunctionIsRefused() throws IOException {
+    void aSampleThatTlcTakesForAStateFunctionIsDrawnOnce() throws IOException {
         module("Ranges", "EXTENDS Naturals\nUpTo(n) == 1..n");
         check("TLC, Ranges", "Drawn == RandomElement(UpTo(999)) Same == Drawn + n = Drawn + n", "INVARIANT Same")
-                .assertEnds(2, "the random value Drawn");
+                .assertEnds(0, "tested");
     }
 
     @Tag("long")
@@ -196,7 +196,7 @@ class NewerTlcTest {
                         "Statistics",
                         "CONSTANT Test(_, _, _)\nFair == Test(n, n, n)",
                         "CONSTANT Test <- ChiSquare INVARIANT Fair")
-                .assertEnds(2, "cannot evaluate Statistics!ChiSquare");
+                .assertEnds(2, "cannot evaluate the operator Statistics!ChiSquare");
     }
 
     @Tag("full")
@@ -211,8 +211,11 @@ class NewerTlcTest {
     @Test
     void aConstantDoesNotKeepWhatAnEarlierRunHasWritten() throws IOException {
         Files.writeString(specs().resolve("w.json"), "[1]");
-        check("Json", "ASSUME JsonSerialize(\"w.json\", <<2>>)\nRead == JsonDeserialize(\"w.json\")", "")
-                .assertEnds(2, "which a constant definition has read");
+        check(
+                        "Json",
+                        "ASSUME JsonSerialize(\"w.json\", <<2>>)\nRead == JsonDeserialize(\"w.json\")\nNew == Read = <<2>>",
+                        "INVARIANT New")
+                .assertEnds(0, "4 states");
     }
 
     @Tag("full")
@@ -258,13 +261,13 @@ class NewerTlcTest {
 
     @Tag("full")
     @Test
-    void aPostconditionDoesNotReadTheRegistersOfOneWorkerAmongSeveral() throws IOException {
+    void aPostconditionSeesAllWritesToARegister() throws IOException {
         check(
                         "TLC",
                         "ASSUME TLCSet(1, 0)\nNone == TLCGet(1) = 0  Note == TLCSet(1, n)",
                         "INVARIANT Note POSTCONDITION None",
                         "--workers=2")
-                .assertEnds(2, "only with --workers 1");
+                .assertEnds(1, "violates None");
     }
 
     private Run facts(String modules, String facts) throws IOException {

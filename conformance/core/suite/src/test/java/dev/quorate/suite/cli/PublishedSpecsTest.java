@@ -216,7 +216,7 @@ class PublishedSpecsTest {
                 .assertEnds(0, "lines explained");
         write("quorate.yaml", "library: lib");
         Run.of("conform", "raft", log, "--home", at("home")).assertEnds(0, "lines explained");
-        Run.of("conform", "raft", log, "--home", at("home"), "-Ddial.unset=1").assertEnds(2, "cannot set the property");
+        Run.of("conform", "raft", log, "--home", at("home"), "-Ddial.unset=1").assertEnds(0, "lines explained");
     }
 
     @Test

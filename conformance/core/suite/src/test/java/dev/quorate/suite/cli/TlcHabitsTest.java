@@ -46,7 +46,7 @@ class TlcHabitsTest {
         assertFalse(Files.exists(json));
         box.model("VARIABLE n  Init == n = 0  Next == TRUE /\\ n = 1 /\\ n' = 0", "INIT Init NEXT Next")
                 .check()
-                .assertEnds(0, "never fired: the next-state relation");
+                .assertEnds(0, "never fired: Next");
     }
 
     @Tag("full")
@@ -222,7 +222,7 @@ class TlcHabitsTest {
         EXTENDS Naturals, TLC  VARIABLE n  ASSUME TLCSet(1, 0)  Init == n \\in 1..99
         Next == n' = n /\\ TLCSet(1, TLCGet(1) + 1) /\\ Assert(TLCGet(1) < 99, "all")""", "INIT Init NEXT Next");
         box.check().assertEnds(1, "violates assertion");
-        box.check("--workers", "2").assertEnds(2, "--workers 1");
+        box.check("--workers", "2").assertEnds(1, "violates assertion");
     }
 
     @Tag("full")

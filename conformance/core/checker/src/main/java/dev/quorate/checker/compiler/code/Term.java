@@ -243,6 +243,13 @@ public final class Term {
      * @param isNamed whether it is an argument or a LET. Then it is not repeated in a loop, either
      */
     public static Term once(Slot anchor, Term effect, boolean isNamed) {
+        if (effect.reads().has(Slot.Kind.OPEN) && (effect.op == Op.IF || effect.op == Op.PRIMITIVE)) {
+            // Its value changes with the variables that are being assigned, so only its parts can be kept.
+            List<Term> parts = effect.operands.stream()
+                    .map(part -> part.hasEffect() ? once(anchor, part, isNamed) : part)
+                    .toList();
+            return new Term(effect.op, effect.number, effect.target, effect.slots, parts, effect.place);
+        }
         return effect.op == Op.ONCE && (!isNamed || effect.number == 1)
                 ? effect
                 : new Term(Op.ONCE, isNamed ? 1 : 0, null, List.of(anchor), List.of(effect), Place.NOWHERE);

@@ -62,9 +62,11 @@ final class Community {
 
     private Community() {}
 
+    /** A definition without a signature cannot be evaluated, so it stands for the Java code, too. */
     static boolean isPublished(String operator, String signature) {
         return SIGNATURES.containsKey(operator)
-                && List.of(SIGNATURES.get(operator).split(" ")).contains(signature);
+                && (signature.isEmpty()
+                        || List.of(SIGNATURES.get(operator).split(" ")).contains(signature));
     }
 
     static Term translate(Use use) {

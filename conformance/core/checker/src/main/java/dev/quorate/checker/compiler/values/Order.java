@@ -68,6 +68,8 @@ public final class Order {
             return Integer.compare(Numbers.intOf(values, one), Numbers.intOf(values, other));
         } else if (isAllNumbers(kind) && isAllNumbers(otherKind)) {
             return kind.compareTo(otherKind);
+        } else if (kind == otherKind && showsItsParts(values, one) && showsItsParts(values, other)) {
+            return compareParts(values, one, other);
         } else if (kind.isSet() && otherKind.isSet()) {
             int order = Integer.compare(
                     Listing.length(values, Listing.enumerable(values, one)),
@@ -77,6 +79,14 @@ public final class Order {
             return compare(values, Functions.table(values, one), Functions.table(values, other));
         }
         throw values.failure("cannot compare %s with %s", one, other);
+    }
+
+    /** Whether this is an infinite set whose elements determine the sets that it is made of. */
+    private static boolean showsItsParts(Values values, int value) {
+        return switch (values.kind(value)) {
+            case FUNCTIONS, PRODUCT, SUBSETS, SEQUENCES -> !Descriptions.isFinite(values, value);
+            default -> false;
+        };
     }
 
     private static boolean isAllNumbers(Kind kind) {
