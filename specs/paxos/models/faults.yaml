@@ -300,7 +300,7 @@ multi-paxos/first-commit:
   with: MaxBallot = 1  INVARIANT NeverCommittedEverywhere
   size: medium
   violates: NeverCommittedEverywhere
-  distinct: 170
+  distinct: 168
   depth: 12
 
 multi-paxos/forget-accepted:
@@ -372,7 +372,7 @@ multi-paxos/last-word:
   with: MaxBallot = 1  MaxInFlight = 3  Longer <- LastWord  PROPERTY LogMonotonic
   size: medium
   violates: LogMonotonic
-  distinct: 808
+  distinct: 810
   depth: 17
 
 multi-paxos/own-command:
@@ -525,7 +525,7 @@ multi-paxos-complete/emptied-disk:
   with: Command = {a, b}  Replace <- Rejoin  ACTION_CONSTRAINT Informed NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
   size: medium
   violates: RefinesReplicatedLog
-  distinct: 2137
+  distinct: 2136
   depth: 22
 
 multi-paxos-complete/first-commit:
@@ -546,7 +546,7 @@ multi-paxos-complete/forget-accepted:
   with: Command = {a, b}  Durable <- ForgetAccepted  ACTION_CONSTRAINT NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
   size: medium
   violates: RefinesReplicatedLog
-  distinct: 3131
+  distinct: 3130
   depth: 22
 
 multi-paxos-complete/forget-ballot:
@@ -629,7 +629,7 @@ multi-paxos-complete/installed:
   with: MaxBallot = 1  MaxSlots = 3  PROPERTY NeverInstalled
   size: medium
   violates: NeverInstalled
-  distinct: 750
+  distinct: 749
   depth: 19
 
 multi-paxos-complete/invented-command:
@@ -773,7 +773,7 @@ multi-paxos-complete/old-proposal:
   with: Command = {a, b}  MaxBallot = 3  MaxSlot = 1  MaxSlots = 3  Higher <- Lower  INVARIANT Consistency
   violates: Consistency
   size: medium
-  distinct: 7705
+  distinct: 7704
   depth: 27
 
 multi-paxos-complete/old-round:
@@ -841,7 +841,7 @@ multi-paxos-complete/replaced-votes-early:
     Command = {a, b}  Blank <- VotesEarly  ACTION_CONSTRAINT Informed NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
   size: medium
   violates: RefinesReplicatedLog
-  distinct: 1894
+  distinct: 1893
   depth: 22
 
 multi-paxos-complete/replaced-without-ballot:
@@ -921,7 +921,7 @@ multi-paxos-complete/whole-log:
   with: MaxBallot = 1  MaxInFlight = 3  Installed <- WholeLog  PROPERTY AcceptedMonotonic
   size: medium
   violates: AcceptedMonotonic
-  distinct: 2661
+  distinct: 2660
   depth: 18
 
 multi-paxos-rules/accept-late:

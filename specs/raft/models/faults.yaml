@@ -371,7 +371,7 @@ raft-complete/commits-unsynced:
   with: MayBeUnsynced <- CommitsUnsynced  INVARIANT MajorityHoldsCommits
   size: medium
   violates: MajorityHoldsCommits
-  distinct: 671
+  distinct: 443
 
 raft-complete/compact-all:
   about: >-
@@ -383,7 +383,7 @@ raft-complete/compact-all:
     "CheckQuorum", "Restart", "Removed", "Learner"}  Compacted <- CompactAll  INVARIANT StateMachineSafety
   size: medium
   violates: StateMachineSafety
-  distinct: 386
+  distinct: 247
   depth: 15
   trace: compact-all
 
@@ -406,7 +406,7 @@ raft-complete/drop-the-rest:
     "CheckQuorum", "Restart", "Removed", "Learner"}  Compacted <- DropTheRest  PROPERTY LeaderAppendOnly
   size: medium
   violates: LeaderAppendOnly
-  distinct: 386
+  distinct: 247
   depth: 15
   trace: drop-the-rest
 
@@ -472,7 +472,7 @@ raft-complete/forget-term:
   with: MaxBatch = 2  Window = 2  MaxTerm = 1  MaxEntries = 4  Durable <- ForgetTerm  PROPERTY TermMonotonic
   size: medium
   violates: TermMonotonic
-  distinct: 34
+  distinct: 22
   depth: 6
   trace: forget-term
 
@@ -519,7 +519,7 @@ raft-complete/half-quorum-log:
     Command = {a, b}  MaxBatch = 2  MaxLog = 2  MaxEntries = 4  IsQuorum <- HalfIsQuorum  PROPERTY RefinesReplicatedLog
   size: medium
   violates: RefinesReplicatedLog
-  distinct: 33
+  distinct: 25
   depth: 5
   trace: half-quorum-refinement
 
@@ -556,7 +556,7 @@ raft-complete/last-word:
   with: MaxBatch = 2  MaxLog = 2  MaxEntries = 4  MaxInFlight = 3  Matched <- LastWord  PROPERTY MatchIndexMonotonic
   size: medium
   violates: MatchIndexMonotonic
-  distinct: 8110
+  distinct: 4818
   depth: 18
   trace: last-word
 
@@ -680,7 +680,7 @@ raft-complete/never-leave:
   with: Node = {n1, n2}  MaxEntries = 4  AdvanceCommitIndex <- NeverLeave  INVARIANT LeadersAreVoters
   size: medium
   violates: LeadersAreVoters
-  distinct: 514
+  distinct: 329
   depth: 19
   trace: never-leave
 
@@ -702,7 +702,7 @@ raft-complete/no-flow-control:
   with: MaxEntries = 6  Batch <- AllThereIs  INVARIANT FlowControl
   size: medium
   violates: FlowControl
-  distinct: 826
+  distinct: 529
   depth: 18
   trace: no-flow-control
 
@@ -765,7 +765,7 @@ raft-complete/pipelined:
   with: MaxEntries = 6  MaxInFlight = 3  INVARIANT NeverPipelined
   size: medium
   violates: NeverPipelined
-  distinct: 675
+  distinct: 418
   depth: 11
   trace: pipelined
 
@@ -780,7 +780,7 @@ raft-complete/read-early:
     "ClientRequest", "Removed", "Learner"}  MayRead <- ReadEarly  PROPERTY ReadsLinearizable
   size: medium
   violates: ReadsLinearizable
-  distinct: 13265
+  distinct: 7730
   depth: 31
   trace: read-early
 
@@ -793,7 +793,7 @@ raft-complete/regards:
   with: Disregards <- Regards  PROPERTY CandidatesDeposeNobody
   size: medium
   violates: CandidatesDeposeNobody
-  distinct: 2179
+  distinct: 1332
   depth: 14
   trace: regards
 
@@ -819,7 +819,7 @@ raft-complete/send-and-believe:
   with: MaxTerm = 1  MaxInFlight = 2  SendAppendEntries <- SendAndBelieve  INVARIANT MatchedIsHeld
   size: medium
   violates: MatchedIsHeld
-  distinct: 52
+  distinct: 39
   depth: 9
   trace: send-and-believe
 
@@ -872,7 +872,7 @@ raft-complete/stepped-down:
     "ReadIndex", "LeaseExpires", "Restart", "ClientRequest", "Removed", "Learner"}  PROPERTY NeverSteppedDown
   size: medium
   violates: NeverSteppedDown
-  distinct: 384
+  distinct: 245
   depth: 15
   trace: stepped-down
 
@@ -902,7 +902,7 @@ raft-complete/transferred:
     "Removed", "Learner"}  INVARIANT NeverTransferred
   size: medium
   violates: NeverTransferred
-  distinct: 15725
+  distinct: 9257
   depth: 19
   trace: transfer
 
@@ -1068,7 +1068,7 @@ raft/rules-any-log:
   with: UpToDate <- AnyLog
   size: medium
   violates: KeepsRules
-  distinct: 953
+  distinct: 951
 
 raft/rules-by-counting:
   about: >-
@@ -1077,7 +1077,7 @@ raft/rules-by-counting:
   with: MayCommit <- CommitByCounting
   size: medium
   violates: KeepsRules
-  distinct: 8286
+  distinct: 8284
 
 raft/rules-forget-vote:
   about: >-
@@ -1095,7 +1095,7 @@ raft/rules-second-leader:
   with: INVARIANT NeverSecondCommitter
   size: medium
   violates: NeverSecondCommitter
-  distinct: 13592
+  distinct: 13590
 
 raft-complete/rules-any-entry:
   about: >-

@@ -304,7 +304,7 @@ zab/rules-like-raft:
   with: MaxHistory = 2  Deliver <- DeliverLikeRaft  ACTION_CONSTRAINT LinkNoRestart LinkCalm
   size: medium
   violates: KeepsRules
-  distinct: 272
+  distinct: 271
 
 zab/rules-second-leader:
   about: >-
@@ -313,7 +313,7 @@ zab/rules-second-leader:
   with: INVARIANT NeverSecondLeader
   size: medium
   violates: NeverSecondLeader
-  distinct: 6130
+  distinct: 6127
 
 zab/truncated:
   about: A follower drops a transaction that only it and its old leader had, or that leader does.
@@ -344,7 +344,7 @@ zab-complete/accept-again:
     INVARIANT OneLeaderPerEpoch
   size: medium
   violates: OneLeaderPerEpoch
-  distinct: 3196
+  distinct: 2279
   depth: 24
 
 zab-complete/accept-earlier:
@@ -474,7 +474,7 @@ zab-complete/deliver-again:
   with: Command = {a}  Adopt <- DeliverAgain  SYMMETRY Symmetry  CONSTRAINT Bounds  PROPERTY LastCommittedMonotonic
   size: medium
   violates: LastCommittedMonotonic
-  distinct: 617
+  distinct: 478
   depth: 19
 
 zab-complete/deliver-later:
@@ -485,7 +485,7 @@ zab-complete/deliver-later:
   with: Command = {a}  Establish <- DeliverLater  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT PrimaryIntegrity
   size: medium
   violates: PrimaryIntegrity
-  distinct: 1170
+  distinct: 901
   depth: 22
 
 zab-complete/deliver-nothing:
@@ -523,7 +523,7 @@ zab-complete/delivered-everywhere:
     INVARIANT NeverDeliveredEverywhere
   size: medium
   violates: NeverDeliveredEverywhere
-  distinct: 1110
+  distinct: 792
   depth: 21
 
 zab-complete/delivered-later:
@@ -548,7 +548,7 @@ zab-complete/diff-across-gap:
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm  INVARIANT LocalPrimaryOrder
   size: medium
   violates: LocalPrimaryOrder
-  distinct: 1344
+  distinct: 1023
   depth: 25
 
 zab-complete/epoch-first:
@@ -644,7 +644,7 @@ zab-complete/ill-typed:
   with: MaxEpoch = 1  Durable <- ForgetHistory  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm  INVARIANT TypeOK
   size: medium
   violates: TypeOK
-  distinct: 80
+  distinct: 58
   depth: 13
 
 zab-complete/in-front:
@@ -694,7 +694,7 @@ zab-complete/leave-out:
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections  INVARIANT LocalPrimaryOrder
   size: medium
   violates: LocalPrimaryOrder
-  distinct: 2628
+  distinct: 1813
   depth: 22
 
 zab-complete/lonely:
@@ -712,7 +712,7 @@ zab-complete/lost:
   with: ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT NeverLost
   size: medium
   violates: NeverLost
-  distinct: 3651
+  distinct: 2897
   depth: 19
 
 zab-complete/mistaken-trunc:
@@ -823,7 +823,7 @@ zab-complete/own-history:
   with: Command = {a}  IsLater <- OwnHistory  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT DeliveredSurvives
   size: medium
   violates: DeliveredSurvives
-  distinct: 1153
+  distinct: 928
   depth: 23
 
 zab-complete/propose-early:
@@ -973,7 +973,7 @@ zab-complete/request-early:
     INVARIANT Integrity
   size: medium
   violates: Integrity
-  distinct: 92
+  distinct: 70
   depth: 9
 
 zab-complete/rules-epoch-first:
@@ -1019,7 +1019,7 @@ zab-complete/snapshot-sent:
     INVARIANT NeverSnapshotSent
   size: medium
   violates: NeverSnapshotSent
-  distinct: 256
+  distinct: 187
   depth: 18
 
 zab-complete/snapshot-uncommitted:
@@ -1032,7 +1032,7 @@ zab-complete/snapshot-uncommitted:
     CONSTRAINT Bounds  INVARIANT SnapshotsDelivered
   size: medium
   violates: SnapshotsDelivered
-  distinct: 38
+  distinct: 31
   depth: 11
 
 zab-complete/stale-read:
@@ -1057,7 +1057,7 @@ zab-complete/start-again:
     ACTION_CONSTRAINT NoDisconnect  INVARIANT LocalPrimaryOrder
   size: medium
   violates: LocalPrimaryOrder
-  distinct: 291
+  distinct: 296
   depth: 15
 
 zab-complete/starved:
@@ -1102,7 +1102,7 @@ zab-complete/two-leaders:
   with: Command = {a}  MaxHistory = 0  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT NeverTwoLeaders
   size: medium
   violates: NeverTwoLeaders
-  distinct: 192
+  distinct: 153
   depth: 17
 
 zab-complete/unfair:

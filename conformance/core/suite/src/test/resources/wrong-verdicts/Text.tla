@@ -1,5 +1,5 @@
 ---- MODULE Text ----
-\* TLC writes an interval as "1..2". Expected: Inv is violated.
+\* Equal values have the same text, although TLC writes an interval as "1..2". Expected: verified.
 EXTENDS Naturals, TLC
 VARIABLE x
 Init == x = {}

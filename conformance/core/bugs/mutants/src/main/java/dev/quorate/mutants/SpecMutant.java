@@ -234,12 +234,13 @@ record SpecMutant(String name, String module, int line, String text) implements 
                             durable.getName() + ": forgets " + name.substring(1),
                             source,
                             durable,
-                            "%s[%s EXCEPT !%s = InitialNode%s]%s"
+                            // InitialNode itself may be defined further down.
+                            "%s[%s EXCEPT !%s = %s]%s"
                                     .formatted(
                                             source.text().substring(0, begin),
                                             source.text().substring(begin, end),
                                             name,
-                                            name,
+                                            fields.of(field[1]),
                                             source.text().substring(end)));
                 }
             }

@@ -7,7 +7,6 @@ import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /** The differences between the results of TLC and the compiler. */
 final class Disagreement {
@@ -31,15 +30,10 @@ final class Disagreement {
                     differences);
         }
         boolean areCounted = tlc.verdict() == Verdict.VERIFIED && engine.verdict() == Verdict.VERIFIED;
-        if (areCounted && !(mayCountTwice(model) && tlc.distinct() > engine.distinct())) {
+        if (areCounted && !(ModelFile.mayCountOrbitsTwice(model) && tlc.distinct() > engine.distinct())) {
             compare("distinct states", tlc.distinct(), engine.distinct(), differences);
         }
         return differences;
-    }
-
-    /** TLC chooses a state's renaming by all variables, also by those that the VIEW hides. So it can count an orbit twice. */
-    static boolean mayCountTwice(Model model) {
-        return ModelFile.sections(model).keySet().containsAll(Set.of("VIEW", "SYMMETRY"));
     }
 
     private static String verdict(TlcResult result) {

@@ -5,6 +5,7 @@ import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Expectation.Extent;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.verdict.Status;
@@ -69,7 +70,7 @@ public record ModelOutcome(
     /** The outcome if the engine and TLC differ. */
     static ModelOutcome of(Model model, EngineError error) {
         String message = error.getMessage()
-                + "\nThis is a bug in Quorate; please report it. With --engine tlc, TLC checks the model alone.";
+                + "\nThis is a bug in Quorate; please report it. With --tla2tools, an official TLC checks the model alone.";
         return of(model, TlcResult.undecided(message, 0, Duration.ZERO), List.of(message), Status.ENGINE_ERROR);
     }
 
@@ -152,7 +153,7 @@ public record ModelOutcome(
                 }
                 boolean isCountedTwice = byTlc.isPresent()
                         && result.distinct() > expected.distinct().orElse(Long.MAX_VALUE)
-                        && Disagreement.mayCountTwice(model);
+                        && ModelFile.mayCountOrbitsTwice(model);
                 if (!isCountedTwice) {
                     compare("expected %,d distinct states, found %,d", expected.distinct(), result.distinct(), found);
                 }

@@ -186,6 +186,11 @@ public final class ModelFile {
         return withoutStrings(withoutComments(text));
     }
 
+    /** TLC chooses a state's renaming by all variables, also by those that the VIEW hides. So it can count an orbit twice. */
+    public static boolean mayCountOrbitsTwice(Model model) {
+        return sections(model).keySet().containsAll(List.of("VIEW", "SYMMETRY"));
+    }
+
     /** Replaces comments, which may be nested, by spaces. Everything else keeps its place. */
     public static String withoutComments(String text) {
         StringBuilder code = new StringBuilder(text);

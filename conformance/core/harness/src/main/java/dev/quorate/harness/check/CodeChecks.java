@@ -1,6 +1,7 @@
 package dev.quorate.harness.check;
 
 import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.check.ExpectedResult;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ResultCache;
@@ -9,6 +10,7 @@ import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
@@ -143,8 +145,10 @@ public record CodeChecks(Checks checks, Traces traces) {
         }
         Trace trace = Itf.read(committed);
         // Another TLC may find another counterexample. It has the same length, unless it ends in a loop. The engine,
-        // too, may find another loop if the graph has several.
-        boolean mustBeTheSame = checks.usesBundledTlc() && trace.loop().isEmpty();
+        // too, may find another loop if the graph has several, or another path if TLC visits an orbit twice.
+        boolean mustBeTheSame = checks.usesBundledTlc()
+                && trace.loop().isEmpty()
+                && !(checks.engine() == Engine.STEPS && ModelFile.mayCountOrbitsTwice(model));
         boolean same = mustBeTheSame
                 ? Itf.print(trace).equals(Itf.print(traceOf(model, result)))
                 : trace.loop().isPresent() == result.loop().isPresent()

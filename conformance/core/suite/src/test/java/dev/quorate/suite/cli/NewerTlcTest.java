@@ -234,13 +234,13 @@ class NewerTlcTest {
     @CsvSource(delimiter = '|', textBlock = """
             Two == Up \\cdot Up                | CONSTANT Next <- Two                      | 1 | violates deadlock
             Two == Up \\cdot Up Even == n # 1  | CONSTANT Next <- Two INVARIANT Even CHECK_DEADLOCK FALSE | 0 | 2 states
-            Two == (Up \\cdot Up) /\\ n' = 1   | CONSTANT Next <- Two                      | 2 | action composition
+            Two == (Up \\cdot Up) /\\ n' = 1   | CONSTANT Next <- Two                      | 1 | violates deadlock
             Stop == TLCSet("exit", n = 1)      | INVARIANT Stop                            | 3 | ended the search early
             Stop == TLCSet("exit", n = 1) Yes == TRUE | INVARIANT Stop POSTCONDITION Yes   | 0 | tested
             Never == FALSE                     | POSTCONDITION Never                       | 1 | violates Never
             Always == TRUE                     | POSTCONDITION Always                      | 0 | 4 states
             Always == TRUE                     | POSTCONDITION Always INVARAINT Always     | 2 | INVARAINT
-            Broken == TLCGet("stats").none     | POSTCONDITION Broken                      | 1 | postcondition Broken
+            Broken == TLCGet("stats").none     | POSTCONDITION Broken                      | 1 | Counter.tla:7:11
             Named == TLCGet("action").name # 0 | INVARIANT Named                           | 2 | --tla2tools
             """)
     void theSearchEndsAsItShould(String definitions, String configuration, int status, String text) throws IOException {

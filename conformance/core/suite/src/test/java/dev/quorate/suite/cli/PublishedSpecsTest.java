@@ -106,7 +106,7 @@ class PublishedSpecsTest {
 
     @Test
     @Tag("full")
-    void theJavaCodeOfALibrarySeesPropertiesAndTheFolderOfTheSpec() throws IOException {
+    void javaCodeThatCouldNotSeeItsPropertiesIsRefused() throws IOException {
         module("lib/Scale", "Marks == 1");
         write("lib/Scale.java", """
                 public class Scale {
@@ -118,7 +118,7 @@ class PublishedSpecsTest {
         compile("lib/Scale.java");
         write("specs/two.txt", "12");
         write("quorate.yaml", "library: lib\nproperties:\n  dial.factor: 3");
-        check("specs", "-Ddial.factor=4").assertEnds(0, " 8 states", "properties need a JVM of their own");
+        check("specs", "-Ddial.factor=4").assertEnds(2, "would not see the properties", "--tla2tools");
         assertEquals(List.of("Dial.cfg", "Dial.tla", "two.txt"), files("specs"));
     }
 

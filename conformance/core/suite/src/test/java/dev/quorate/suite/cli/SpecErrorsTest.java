@@ -37,10 +37,10 @@ class SpecErrorsTest {
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            INIT Init NEXT Fetching                 | 2 | Shelf.tla:5:5  | Head to the empty sequence
-            INIT Init NEXT Weighing                 | 2 | Lift.tla:24:   | Stack overflow
-            INIT Init NEXT Next INVARIANT Labelled  | 2 | Lift.tla:35:18 | nonexistent field "colour"
-            INIT Init NEXT Next CONSTRAINT Signed   | 2 | Lift.tla:33:11 | which is not in the domain
+            INIT Init NEXT Fetching                 | 2 | Shelf.tla:5:5  | Head of the empty sequence
+            INIT Init NEXT Weighing                 | 2 | Lift.tla:24:   | a recursion does not end
+            INIT Init NEXT Next INVARIANT Labelled  | 2 | Lift.tla:35:18 | "colour" is not in the domain
+            INIT Init NEXT Next CONSTRAINT Signed   | 2 | Lift.tla:33:11 | is not in the domain
             """)
     void anErrorHasItsTraceAndItsLine(String model, int steps, String place, String message) throws IOException {
         Run run = check(model);
@@ -56,11 +56,11 @@ class SpecErrorsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             INIT Unloaded NEXT Next                 | 0 | Lift.tla:27:13 | no initial value is given to load
-            INIT Init NEXT Loading                  | 2 | Lift.tla:31:42 | Overflow when computing
-            INIT Init NEXT Forgetting               | 3 | Lift.tla:32:25 | not assigned: load
-            INIT Init NEXT Next VIEW Signs          | 2 | Lift.tla:38:12 | which is not in the domain
-            SPECIFICATION Spec PROPERTY SignedSteps | 2 | Lift.tla:36:19 | which is not in the domain
-            SPECIFICATION Spec PROPERTY SignedAgain | 2 | Lift.tla:37:21 | which is not in the domain
+            INIT Init NEXT Loading                  | 2 | Lift.tla:31:42 | does not fit into 32 bits
+            INIT Init NEXT Forgetting               | 3 | Lift.tla:32:38 | gives no value to load
+            INIT Init NEXT Next VIEW Signs          | 2 | Lift.tla:38:12 | is not in the domain
+            SPECIFICATION Spec PROPERTY SignedSteps | 2 | Lift.tla:36:19 | is not in the domain
+            SPECIFICATION Spec PROPERTY SignedAgain | 2 | Lift.tla:37:21 | is not in the domain
             """)
     void soHasAnErrorAnywhereElse(String model, int steps, String place, String message) throws IOException {
         anErrorHasItsTraceAndItsLine(model, steps, place, message);
@@ -99,7 +99,7 @@ class SpecErrorsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1 | Assumption Tall at Lift.tla:9:5 is false
-            5 | The second argument of \\div is 0
+            5 | expected a positive divisor
             """)
     void anAssumptionIsNamed(int top, String message) throws IOException {
         Files.writeString(folder.resolve("Lift.cfg"), "SPECIFICATION Spec CONSTANT Top = " + top);

@@ -83,9 +83,7 @@ class TlcHabitsTest {
     void anActionAsTheArgumentOfFairnessIsNoErrorInTheSpec() {
         box.model("""
         VARIABLE x  Set(n) == x # n /\\ x' = n  Fair(A(_)) == WF_x(A(1))  One == <>(x = 1)
-        Spec == x = 0 /\\ [][Set(0) \\/ Set(1)]_x /\\ Fair(Set)""", "SPECIFICATION Spec PROPERTY One")
-                .check()
-                .assertEnds(2, "choose an official one with --tla2tools");
+        Spec == x = 0 /\\ [][Set(0) \\/ Set(1)]_x /\\ Fair(Set)""", "SPECIFICATION Spec PROPERTY One").check().assertEnds(0, "verified");
     }
 
     @Tag("long")
@@ -165,7 +163,7 @@ class TlcHabitsTest {
     @CsvSource(delimiter = '|', textBlock = """
         1                          | 3 | not checked: the liveness in Ends
         n + RandomElement(100..149) | 1 | Low, after 3 steps
-        Deep(n)                    | 3 | a recursion does not end
+        Deep(n)                    | 1 | a recursion does not end
         """)
     void aSimulationEndsWithTheRightAnswer(String value, int status, String message) {
         box.model("""
@@ -276,7 +274,7 @@ class TlcHabitsTest {
 
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"Follows, 3", "Follows Early, 1"})
+    @CsvSource({"Follows, 3", "Follows Early, 2"})
     void anInvariantMayDemandThatTheNextLineFits(String invariants, int line) {
         box.write("specs/n.ndjson", "[1]\n[2]\n[7]\n[4]\n");
         box.model("""
@@ -313,7 +311,7 @@ Spec == n = 0 /\\ n = ndJsonDeserialize("n.ndjson")[1] /\\ [][n' = n]_n""", "SPE
             box.write("specs/T_" + i + ".cfg", "INIT Init NEXT Next");
         }
         box.checkIn(box.folder(), Map.of("JAVA_TOOL_OPTIONS", "-Xmx96m"), List.of("specs", "--fresh"))
-                .assertEnds(0, "the engine's memory is full");
+                .assertEnds(3, "memory ran out", "300 of 301 models");
     }
 
     /** The states of the first fit into the heap if they share their parts. Those of the second never do. */

@@ -87,28 +87,28 @@ class WrongVerdictsTest {
             LevelInLambda | 1 | violates
             TraceAsBound | 0 | verified
             SampledTwice | 0 | tested
-            DrawnAgain  | 1 | violates Inv
+            DrawnAgain  | 0 | tested
             CachedDraw  | 2 | --tla2tools
-            PartlyKept  | 2 | --tla2tools
-            Letters     | 1 | as a sequence of strings
-            OneLetter   | 1 | as a sequence of strings
+            PartlyKept  | 0 | tested
+            Letters     | 1 | expected a sequence
+            OneLetter   | 1 | cannot tell whether
             OnlyAtFirst | 0 | did you mean INVARIANT
             RenamedList | 0 | verified
             LevelAsConstant | 0 | verified
             StillConstant | 0 | tested
-            MixedMember | 1 | Attempted to compare
-            MixedChange | 1 | Attempted to check equality
-            EmptyExcept | 1 | non-integer argument
+            MixedMember | 1 | cannot compare
+            MixedChange | 1 | cannot compare
+            EmptyExcept | 0 | outside its function
             Infinite    | 1 | error in the spec
-            Text        | 1 | violates Inv
+            Text        | 0 | verified
             OldMac      | 3 | in a model without VIEW and SYMMETRY
-            Level       | 1 | checked by TLC: it uses T!TLCGet
+            Level       | 1 | violates Inv
             ViewFair    | 3 | in a model without VIEW and SYMMETRY
             ViewOperator| 1 | violates Inv
             JavaInLive  | 1 | violates Prop
-            SubsetNext  | 2 | --tla2tools
+            SubsetNext  | 1 | violates Inv
             """)
-    void tlcGetsWhatTheEngineCannotCheck(String name, int status, String message) {
+    void soIsThatOfAnUnusualSpec(String name, int status, String message) {
         check(CASES, name).assertEnds(status, message);
     }
 

@@ -126,7 +126,11 @@ class MachinesTest {
                 .conform(model, line -> {})
                 .report(ConformanceReport.class)
                 .orElseThrow();
-        assertEquals(byEngine, byTlc);
+        // TLC repeats an edge for each way in which a guard holds.
+        assertEquals(byTlc.byEvent(), byEngine.byEvent());
+        assertEquals(byTlc.localStates(), byEngine.localStates());
+        assertEquals(byTlc.uncovered(), byEngine.uncovered());
+        assertEquals(byTlc.divergences(), byEngine.divergences());
     }
 
     private static ConformanceReport oneStep(Consumer<MachineBinding.Step> code) {

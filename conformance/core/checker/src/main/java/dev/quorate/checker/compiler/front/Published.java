@@ -58,6 +58,7 @@ final class Published {
             entry("TLCExt!AssertError", "f5c6876d"),
             entry("TLCExt!CounterExample", "TRUE"),
             entry("TLCExt!PickSuccessor", "906454a3"),
+            entry("TLCExt!TLCCache", "dfb33d70 9e156086"),
             entry("TLCExt!TLCDefer", "TRUE"),
             entry("TLCExt!TLCEvalDefinition", "TRUE"),
             entry("TLCExt!TLCFP", "745ece7a"),
@@ -72,7 +73,7 @@ final class Published {
     static boolean isReplaced(String operator, String signature, List<String> communityCode) {
         String placeholder = PLACEHOLDERS.get(operator);
         return placeholder != null
-                ? signature.isEmpty() || signature.equals(placeholder)
+                ? signature.isEmpty() || List.of(placeholder.split(" ")).contains(signature)
                 : communityCode.contains(operator) && Community.isPublished(operator, signature);
     }
 

@@ -45,6 +45,13 @@ final class TlcOperators {
                                 surroundings.register(values, x[0]) == 0 ? x[1] : surroundings.register(values, x[0]),
                         Slot.STATEFUL);
             case "TLCExt!Trace" -> trace(use);
+            case "TLCExt!TLCCache" -> {
+                // Without an effect, only the time can tell a kept value from a new one.
+                Term value = use.value(0);
+                yield value.reads().has(Slot.RANDOM) || value.reads().has(Slot.STATEFUL)
+                        ? Translator.unsupported("TLCCache of a random value or a register", List.of(), use.place())
+                        : value;
+            }
             case "TLCExt!TLCFP" ->
                 use.host((values, x) -> Numbers.of(values, Long.hashCode(values.hash(Listing.settled(values, x[0])))));
             case "RandomElement" ->

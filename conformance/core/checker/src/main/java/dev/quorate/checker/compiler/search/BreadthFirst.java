@@ -69,8 +69,7 @@ final class BreadthFirst {
     }
 
     private Surroundings.Figures figures() {
-        long distinct = graph.states.size();
-        return new Surroundings.Figures(graph.generated(), distinct, Math.max(0, distinct - next - 1), graph.depth());
+        return new Surroundings.Figures(graph.generated(), graph.states.size(), graph.queueBehind(next), graph.depth());
     }
 
     private int[] path() {

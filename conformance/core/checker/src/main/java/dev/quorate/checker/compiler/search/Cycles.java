@@ -87,6 +87,8 @@ final class Cycles {
             spec.values().popTo(0);
             List<int[]> path = graph.keptPathTo(liveness.lastState());
             return Optional.of(new Found(Problem.of(e), path, false));
+        } finally {
+            graph.unload();
         }
     }
 }

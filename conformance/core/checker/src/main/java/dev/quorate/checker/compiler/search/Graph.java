@@ -6,6 +6,7 @@ import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.compiler.liveness.StateGraph;
 import dev.quorate.checker.compiler.search.Block.Ending;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrays;
 import java.util.ArrayList;
@@ -45,6 +46,13 @@ final class Graph implements StateGraph {
     private boolean hasMerged;
     private long generated;
     private long initialGenerated;
+
+    /** The state that a check of liveness looks at, or -1. */
+    private int loaded = -1;
+
+    /** For the first states, how many were known after each had been expanded. */
+    private final IntArrayList foundAfter = new IntArrayList();
+
     private @Nullable Ending ending;
 
     /** @param bytes the memory of the whole search */
@@ -192,7 +200,32 @@ final class Graph implements StateGraph {
 
     @Override
     public void loadState(Machine machine, int state) {
+        loaded = state;
         machine.setState(states.page(state), states.offset(state), levelOf(state));
+    }
+
+    /** Ends a check of liveness. */
+    void unload() {
+        loaded = -1;
+        foundAfter.clear();
+    }
+
+    /**
+     * The number of states that wait behind the one that is being expanded. A temporal formula gets the number from when
+     * its state had just been expanded, as in TLC. Trace specs rely on that.
+     */
+    long queueBehind(long expanded) {
+        if (loaded < 0) {
+            return Math.max(0, states.size() - expanded - 1);
+        }
+        for (int state = foundAfter.size(); state <= loaded; state++) {
+            int found = state == 0 ? initialStates() : foundAfter.getInt(state - 1);
+            for (int step = firstStep(state); step < firstStep(state + 1); step++) {
+                found = Math.max(found, target(step) + 1);
+            }
+            foundAfter.add(found);
+        }
+        return foundAfter.getInt(loaded) - loaded - 1L;
     }
 
     int levelOf(long state) {

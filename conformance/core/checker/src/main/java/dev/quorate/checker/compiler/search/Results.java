@@ -17,6 +17,7 @@ import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +140,6 @@ final class Results {
         if (verdict == Verdict.VIOLATED || verdict == Verdict.ERROR) {
             read.surroundings().logs().lastLine().ifPresent(lines::add);
         }
-        Trees trees = new Trees(read.values());
         return new TlcResult(
                 verdict,
                 status,
@@ -149,9 +149,19 @@ final class Results {
                 distinct,
                 depth,
                 time(),
-                trace.stream().map(state -> shown(state, read, trees)).toList(),
+                shown(trace, read),
                 loop,
                 new Details(lines, List.of(), List.of(), Optional.empty(), List.of()));
+    }
+
+    /** If there is no room for the states, the verdict and the length still stand. */
+    private static List<Map<String, Value>> shown(List<int[]> trace, Spec spec) {
+        try {
+            Trees trees = new Trees(spec.values());
+            return trace.stream().map(state -> shown(state, spec, trees)).toList();
+        } catch (OutOfMemoryError e) {
+            return Collections.nCopies(trace.size(), Map.of());
+        }
     }
 
     /** The last state of a trace may lack a value, or have one that is infinite. */

@@ -50,7 +50,8 @@ public final class Configuration {
     /** @throws BadInputException with the place in the file */
     public Configuration(Path file, String text) {
         this.file = file;
-        this.text = text;
+        // A carriage return ends a comment, too.
+        this.text = text.replaceAll("\r\n?", "\n");
         advance();
         while (!token.isEmpty()) {
             readSection();
