@@ -48,13 +48,18 @@ final class NamedSteps {
         // TLC's own names may lack the arguments.
         List<String> others = result.details().actions();
         List<String> names = IntStream.range(0, path.size())
-                .mapToObj(i -> found.getOrDefault(i, i < others.size() ? others.get(i) : Details.UNKNOWN))
+                .mapToObj(i -> found.getOrDefault(i, i < others.size() ? others.get(i) : unnamed(path.get(i))))
                 .toList();
         return result.withTrace(
                 IntStream.range(0, trace.size())
                         .mapToObj(i -> with(names.get(i), trace.get(i)))
                         .toList(),
                 names);
+    }
+
+    /** No action leads to a state in which a variable has no value. */
+    private static String unnamed(Map<String, Value> state) {
+        return state.containsValue(Value.model("null")) ? "incomplete" : Details.UNKNOWN;
     }
 
     /** Adds the name of the step to each state, under the state's index, and returns the names. */

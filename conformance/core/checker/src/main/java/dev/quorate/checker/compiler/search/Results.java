@@ -160,6 +160,9 @@ final class Results {
             Trees trees = new Trees(spec.values());
             return trace.stream().map(state -> shown(state, spec, trees)).toList();
         } catch (OutOfMemoryError e) {
+            spec.surroundings()
+                    .print(TlcMessages.warning(
+                            "the counterexample is too large to be explained (--memory gives it more)"));
             return Collections.nCopies(trace.size(), Map.of());
         }
     }
