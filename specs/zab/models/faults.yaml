@@ -358,7 +358,7 @@ zab-complete/accept-earlier:
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmButForTimeouts  INVARIANT DeliveredSurvives
   size: medium
   violates: DeliveredSurvives
-  distinct: 71799
+  distinct: 54573
   depth: 25
 
 zab-complete/ack-early:

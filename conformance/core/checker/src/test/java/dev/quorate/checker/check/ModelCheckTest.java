@@ -109,6 +109,6 @@ class ModelCheckTest {
         assertEquals(Status.ENGINE_ERROR, outcome.status());
         assertEquals(TlcResult.Verdict.UNDECIDED, outcome.result().verdict());
         String problem = outcome.problems().get(0);
-        assertTrue(problem.startsWith("The engine and TLC disagree: ") && problem.contains("--engine tlc"), problem);
+        assertTrue(problem.startsWith("The engine and TLC disagree: ") && problem.contains("--tla2tools"), problem);
     }
 }
