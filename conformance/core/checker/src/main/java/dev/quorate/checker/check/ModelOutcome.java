@@ -154,7 +154,11 @@ public record ModelOutcome(
                 boolean isCountedTwice = byTlc.isPresent()
                         && result.distinct() > expected.distinct().orElse(Long.MAX_VALUE)
                         && ModelFile.mayCountOrbitsTwice(model);
-                if (!isCountedTwice) {
+                // The recorded number is the compiler's, which may let other states stand for the rest than TLC does.
+                boolean endsElsewhere = byTlc.isPresent()
+                        && expected.violates().isPresent()
+                        && model.configuration().mergesStates();
+                if (!isCountedTwice && !endsElsewhere) {
                     compare("expected %,d distinct states, found %,d", expected.distinct(), result.distinct(), found);
                 }
                 compare("expected a depth of %d, found %d", expected.depth(), result.depth(), found);

@@ -10,7 +10,6 @@ import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
-import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
@@ -145,10 +144,10 @@ public record CodeChecks(Checks checks, Traces traces) {
         }
         Trace trace = Itf.read(committed);
         // Another TLC may find another counterexample. It has the same length, unless it ends in a loop. The engine,
-        // too, may find another loop if the graph has several, or another path if TLC visits an orbit twice.
+        // too, may find another loop if the graph has several, or another path if one state stands for others.
         boolean mustBeTheSame = checks.usesBundledTlc()
                 && trace.loop().isEmpty()
-                && !(checks.engine() == Engine.STEPS && ModelFile.mayCountOrbitsTwice(model));
+                && !(checks.engine() == Engine.STEPS && model.configuration().mergesStates());
         boolean same = mustBeTheSame
                 ? Itf.print(trace).equals(Itf.print(traceOf(model, result)))
                 : trace.loop().isPresent() == result.loop().isPresent()
