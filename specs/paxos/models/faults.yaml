@@ -341,7 +341,7 @@ multi-paxos/half-quorum:
   with: Command = {a, b}  MaxBallot = 2  IsQuorum <- HalfIsQuorum  INVARIANT Consistency
   size: medium
   violates: Consistency
-  distinct: 38937
+  distinct: 38914
   depth: 20
 
 multi-paxos/ill-typed:
