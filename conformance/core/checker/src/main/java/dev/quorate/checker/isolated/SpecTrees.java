@@ -50,7 +50,7 @@ final class SpecTrees {
     private final ExternalModuleTable table;
     private final IdentityHashMap<SemanticNode, Symbol> symbols = new IdentityHashMap<>();
 
-    /** A definition and its copies in instances share their body. What replaces the body replaces them all. */
+    /** A definition shares its body with its copies in instances, so replacing the body affects them all. */
     private final IdentityHashMap<SemanticNode, Expression> expressions = new IdentityHashMap<>();
 
     private final IdentityHashMap<Subst[], List<Substitution>> instances = new IdentityHashMap<>();

@@ -55,7 +55,7 @@ final class Scope {
         return null;
     }
 
-    /** The outermost scope in which these names mean the same. What is translated there is shared by most uses. */
+    /** The outermost scope that gives these names their present meanings. Translating there lets uses share a term. */
     Scope home(BitSet names) {
         Scope scope = this;
         while (scope.outer != null && (scope.name == null || !isAmong(scope.name, names))) {

@@ -61,7 +61,7 @@ final class Unfolder {
                 + " or a recursion may pass ever new operators or actions");
     }
 
-    /** One step; null if there is none. */
+    /** Unfolds a meaning by one level. Returns null if it cannot be unfolded. */
     @Nullable
     Meaning step(Meaning meaning, Where where) {
         return switch (meaning) {

@@ -156,7 +156,7 @@ public final class Liveness {
         path.addAll(shortestPath(product, IntList.of(path.removeInt(path.size() - 1)), allowed, isGoal));
     }
 
-    /** Empty if there is none. */
+    /** Returns an empty path if no goal can be reached. */
     private static IntList shortestPath(Product product, IntList starts, Edges allowed, IntPredicate isGoal) {
         IntArrayList queue = new IntArrayList(starts);
         IntArrayList parents = new IntArrayList(Collections.nCopies(starts.size(), -1));

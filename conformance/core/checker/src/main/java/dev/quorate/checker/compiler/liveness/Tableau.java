@@ -93,7 +93,7 @@ final class Tableau {
             }
         }
         if (++size > MOST_MOVES) {
-            throw Failure.unsupported("a temporal formula with so many cases");
+            throw Failure.unsupported("a temporal formula with this many cases");
         }
         promises.addAll(draft.putOff);
         found.add(new Move(Formula.and(draft.label), numberOf(draft.later), draft.putOff));

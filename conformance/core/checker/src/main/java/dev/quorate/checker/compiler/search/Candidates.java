@@ -79,7 +79,7 @@ final class Candidates {
         /**
          * Adds a candidate that ends the search in any case, so that nothing after it matters.
          *
-         * @param last the successor that has the problem; empty if there is none
+         * @param last the offending successor, or an empty array if the problem is in the parent
          */
         void end(long parent, Cause cause, String what, int[] last) {
             hasEnded = true;
