@@ -118,8 +118,9 @@ final class Interpreter {
         int b = operands.length > 1 ? value(operands[1]) : 0;
         // The most frequent ones are worth a direct call.
         if (primitive == Primitive.APPLY || primitive == Primitive.PEEK) {
-            if (node.hint < 0 && operands[1].op == Op.CONSTANT) {
-                node.hint = Functions.indexOf(values, a, b);
+            int index = node.hint == null && operands[1].op == Op.CONSTANT ? Functions.indexOf(values, a, b) : -1;
+            if (index >= 0 && values.heap().isPinned(values.part(a, 0))) {
+                node.hint = new Node.Hint(values.part(a, 0), index);
             }
             return primitive == Primitive.APPLY ? Functions.apply(values, a, b) : Functions.peek(values, a, b);
         } else if (primitive == Primitive.EQUAL) {

@@ -147,9 +147,10 @@ final class MethodWriter {
         } else {
             Arrays.stream(node.operands).forEach(this::value);
         }
-        int hint = node.hint;
-        if (hint >= 0) {
-            call(code.loadConstant(hint), Functions.class, primitive == Primitive.APPLY ? "applyAt" : "peekAt");
+        Node.Hint hint = node.hint;
+        if (hint != null) {
+            code.loadConstant(hint.domain()).loadConstant(hint.index());
+            call(code, Functions.class, primitive == Primitive.APPLY ? "applyAt" : "peekAt");
         } else {
             call(primitive);
         }

@@ -21,8 +21,12 @@ final class Node {
     /** Its number in {@link Compiled#run}; -1 if it has none. */
     int method = -1;
 
-    /** If it applies a function to a constant: where the interpreter has first found that in the domain, or -1. */
-    int hint = -1;
+    /** If it applies a function to a constant: where the interpreter has first found that. */
+    @Nullable
+    Hint hint;
+
+    /** A pinned domain, and the index of an element. */
+    record Hint(int domain, int index) {}
 
     /** A part of the frame: slots that are bound together, and then their cells. */
     record Region(int start, int cells, int end) {

@@ -9,10 +9,11 @@ import dev.quorate.checker.compiler.syntax.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
- * Translates invariants and constraints, for the state after a step. They held before the step, so a conjunct is
- * skipped if none of its variables has changed.
+ * Translates what is checked after each step. Invariants and constraints held before it, so a conjunct is skipped if
+ * none of its variables has changed. So is {@code [A]_v} if none of those in v has.
  */
 record Predicates(Translator translator, Where where) {
     /** @param mask the variables that it reads; 0 if it must never be skipped */
@@ -40,15 +41,40 @@ record Predicates(Translator translator, Where where) {
     Term allHold(List<Meaning> formulas) {
         List<Conjunct> all = new ArrayList<>();
         formulas.forEach(formula -> all.addAll(conjuncts(formula)));
+        return allHold(all, this::skipping);
+    }
+
+    private static Term allHold(List<Conjunct> all, BiFunction<Integer, List<Term>, Term> group) {
         if (all.stream().anyMatch(conjunct -> conjunct.formula.hasEffect())) {
             return Term.FALSE;
         }
         all.sort(Comparator.comparingInt(conjunct -> -Integer.bitCount(conjunct.mask)));
-        return Term.succeeds(Term.and(grouped(all), Place.NOWHERE));
+        return Term.succeeds(Term.and(grouped(all, group), Place.NOWHERE));
+    }
+
+    /**
+     * The same test for formulas {@code [A]_v}. Where v is just variables, and the same as in all others, a step that is
+     * not skipped must satisfy A. That often reads fewer variables.
+     */
+    Term allStepsHold(List<Form> squares, Where step) {
+        List<Integer> masks = squares.stream()
+                .map(square -> maskOf(translator.value(square.argument(1), where)))
+                .toList();
+        int any = masks.contains(0) ? 0 : masks.stream().reduce(0, (one, other) -> one | other);
+        List<Conjunct> all = new ArrayList<>();
+        for (int i = 0; i < squares.size(); i++) {
+            Form square = squares.get(i);
+            boolean moves = masks.get(i) == any
+                    && Operators.items(translator, square.argument(1), where).stream()
+                            .allMatch(item -> translator.value(item, where).isLeaf());
+            Term formula = translator.value(moves ? square.argument(0) : square, step);
+            all.add(new Conjunct(formula, maskOf(formula)));
+        }
+        return skipping(any, List.of(allHold(all, (_, parts) -> Term.and(parts, Place.NOWHERE))));
     }
 
     /** Each group is for a largest set of variables. Inside are the groups for its subsets. */
-    private List<Term> grouped(List<Conjunct> sorted) {
+    private static List<Term> grouped(List<Conjunct> sorted, BiFunction<Integer, List<Term>, Term> group) {
         List<Term> groups = new ArrayList<>();
         for (List<Conjunct> rest = sorted; !rest.isEmpty(); ) {
             int mask = rest.getFirst().mask;
@@ -62,8 +88,8 @@ record Predicates(Translator translator, Where where) {
                     (each.mask != 0 && (each.mask & ~mask) == 0 ? inside : outside).add(each);
                 }
             }
-            parts.addAll(grouped(inside));
-            groups.add(skipping(mask, parts));
+            parts.addAll(grouped(inside, group));
+            groups.add(group.apply(mask, parts));
             rest = outside;
         }
         return groups;
@@ -81,7 +107,6 @@ record Predicates(Translator translator, Where where) {
 
     private List<Conjunct> conjuncts(Meaning formula) {
         Term whole = translator.value(formula, where);
-        Variables variables = translator.variables;
         if (whole.isConstant() || whole.reads().has(Slot.Kind.MARK)) {
             return List.of(new Conjunct(whole, 0));
         } else if (translator.unfolder.unfold(formula, where) instanceof Form form
@@ -90,10 +115,15 @@ record Predicates(Translator translator, Where where) {
                     .flatMap(part -> conjuncts(part).stream())
                     .toList();
         }
+        return List.of(new Conjunct(whole, maskOf(whole)));
+    }
+
+    private int maskOf(Term term) {
+        Variables variables = translator.variables;
         int mask = 0;
         for (int i = 0; i < variables.size(); i++) {
-            mask |= whole.reads().has(variables.next().get(i)) ? Variables.bit(i) : 0;
+            mask |= term.reads().has(variables.next().get(i)) ? Variables.bit(i) : 0;
         }
-        return List.of(new Conjunct(whole, whole.reads().has(variables.nextLevel()) ? 0 : mask));
+        return term.reads().has(variables.nextLevel()) || term.reads().has(Slot.Kind.MARK) ? 0 : mask;
     }
 }

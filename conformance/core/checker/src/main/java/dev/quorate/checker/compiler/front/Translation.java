@@ -60,6 +60,7 @@ public final class Translation {
     private final Map<String, List<Formula>> liveness = new LinkedHashMap<>();
     private final List<Formula> fairness = new ArrayList<>();
     private final List<Meaning> invariants = new ArrayList<>();
+    private final List<Form> squares = new ArrayList<>();
     private int[] shown;
 
     /**
@@ -98,11 +99,10 @@ public final class Translation {
         for (Root root : List.of(Root.INVARIANTS, Root.INITIAL_PROPERTIES, Root.STEP_PROPERTIES)) {
             roots.put(root, firstViolated(conjuncts.getOrDefault(root, List.of())));
         }
-        if (has(Root.INVARIANTS)) {
-            Term allHold = new Predicates(translator, spec.afterStep).allHold(invariants);
-            roots.compute(
-                    Root.INVARIANTS, (_, each) -> Term.ifThenElse(allHold, translator.number(0), each, Place.NOWHERE));
-        }
+        Predicates predicates = new Predicates(translator, spec.afterStep);
+        tryFirst(Root.INVARIANTS, predicates.allHold(invariants));
+        tryFirst(Root.STEP_PROPERTIES, predicates.allStepsHold(squares, spec.step));
+
         if (!liveness.isEmpty()) {
             behaviours.temporal().forEach(conjunct -> fairness.add(temporal.formula(conjunct)));
         }
@@ -281,6 +281,7 @@ public final class Translation {
                 throw spec.configuration.error(
                         "in the property " + name + ", an action follows []; write [][A]_v for it");
             }
+            squares.add(square);
             add(Root.STEP_PROPERTIES, new Check(name, false), translator.value(formula, spec.step));
         } else if (formula instanceof Form inner && inner.name.equals("[]")) {
             addConjuncts(name, inner);
@@ -296,6 +297,12 @@ public final class Translation {
     private void addInvariant(String name, Meaning formula) {
         invariants.add(formula);
         add(Root.INVARIANTS, new Check(name, true), predicate(formula));
+    }
+
+    private void tryFirst(Root root, Term allHold) {
+        if (has(root)) {
+            roots.compute(root, (_, each) -> Term.ifThenElse(allHold, translator.number(0), each, Place.NOWHERE));
+        }
     }
 
     private Term firstViolated(List<Conjunct> all) {

@@ -28,8 +28,8 @@ public final class Identity {
         this.values = values;
         shown = model.shown();
         hasView = model.has(Root.VIEW);
-        symmetry = group == null ? null : new Symmetry(values, group);
         parts = new int[hasView ? 1 : shown.length];
+        symmetry = group == null ? null : new Symmetry(values, group, parts.length);
         hashes = new long[parts.length];
         values.heap().addCache(() -> Arrays.fill(parts, 0));
     }
@@ -52,7 +52,9 @@ public final class Identity {
     }
 
     private void set(int index, int value) {
-        if (parts[index] != value) {
+        if (symmetry != null) {
+            parts[index] = value;
+        } else if (parts[index] != value) {
             parts[index] = value;
             long hash = Hashes.at(index, values.hash(value));
             sum += hash - hashes[index];

@@ -10,12 +10,16 @@ import org.jspecify.annotations.Nullable;
  * open block complete enters it into the search. So blocks are entered in order, and no result depends on the workers.
  */
 final class Round {
-    static final int BLOCK = 32;
+    /** States in a row share most of their values, so one worker takes as many as the balance of the round allows. */
+    private static final int BLOCKS = 32;
+
+    private static final int LEAST_IN_A_BLOCK = 4;
 
     private final States states;
     private final int[] page;
     private final long first;
     private final int count;
+    private final int blockSize;
     private final int level;
     private final Predicate<Block> search;
     private final Deque<Block> spare;
@@ -41,7 +45,8 @@ final class Round {
         this.level = level;
         this.search = search;
         this.spare = spare;
-        complete = new Block[(count + BLOCK - 1) / BLOCK];
+        blockSize = Math.max(LEAST_IN_A_BLOCK, count / BLOCKS);
+        complete = new Block[Math.ceilDiv(count, blockSize)];
     }
 
     int blocks() {
@@ -50,7 +55,7 @@ final class Round {
 
     /** The first state whose successors are not entered. */
     long end() {
-        return first + Math.min(count, entered * BLOCK);
+        return first + Math.min(count, entered * blockSize);
     }
 
     /** Whether a worker has given up a block, because the heap was full or because it needs to be alone. */
@@ -66,7 +71,7 @@ final class Round {
     void work(Worker worker) {
         try {
             for (Block block = take(); block != null; block = take()) {
-                int size = (int) Math.min(BLOCK, first + count - block.first);
+                int size = (int) Math.min(blockSize, first + count - block.first);
                 worker.expand(block, page, states.offset(block.first), size, level, null);
                 for (Block next = deliver(block); next != null; ) {
                     next = afterEntering(next, search.test(next));
@@ -87,13 +92,13 @@ final class Round {
             return null;
         }
         Block block = spare.isEmpty() ? new Block(states.width()) : spare.pop();
-        block.clear(first + (long) BLOCK * taken++);
+        block.clear(first + (long) blockSize * taken++);
         return block;
     }
 
     /** Returns the block that the caller must enter, if there is one. */
     private synchronized @Nullable Block deliver(Block block) {
-        complete[(int) ((block.first - first) / BLOCK)] = block;
+        complete[(int) ((block.first - first) / blockSize)] = block;
         return isEntering ? null : toEnter();
     }
 

@@ -3,7 +3,9 @@ package dev.quorate.checker.compiler.search;
 import dev.quorate.checker.compiler.code.Machine;
 import dev.quorate.checker.compiler.code.Program;
 import dev.quorate.checker.compiler.code.Slot;
+import dev.quorate.checker.compiler.code.Variables;
 import dev.quorate.checker.compiler.front.Translation;
+import dev.quorate.checker.compiler.front.Translation.Root;
 import dev.quorate.checker.compiler.search.Block.Ending;
 import dev.quorate.checker.compiler.values.Failure;
 import dev.quorate.checker.compiler.values.Group;
@@ -39,6 +41,9 @@ final class Worker {
     private final boolean skipsStuttering;
     private final int batch;
 
+    /** The mask of the variables that tell states apart. */
+    private final int telling;
+
     /** Some fingerprints that this worker has met. Their states are known, or are in a block before the present one. */
     private final long[] recent = new long[1 << 14];
 
@@ -69,6 +74,9 @@ final class Worker {
         identity = new Identity(model, group, values);
         noState = new int[model.spec().variables().size()];
         block = new Block(0);
+        telling = model.has(Root.VIEW)
+                ? Variables.ALL
+                : Arrays.stream(model.shown()).map(Variables::bit).reduce(0, (a, b) -> a | b);
         checksDeadlock = model.spec().configuration().checksDeadlock();
         keepsEdges = !model.liveness().isEmpty();
         batch = model.isSequential() || model.reads(Slot.PRINTS) ? 1 : BATCH;
@@ -136,7 +144,8 @@ final class Worker {
             if (observer != null && level > 0) {
                 observer.step(steps.machine, isWithin);
             }
-            if (isWithin && !add(changed)) {
+            boolean isKnown = (changed & telling) == 0 && skipsStuttering && !keepsEdges && level > 0;
+            if (isWithin && !isKnown && !add(changed)) {
                 return false;
             }
             Problem problem = isWithin ? steps.checkStep() : steps.checkAll();

@@ -108,7 +108,8 @@ public final class Collector {
             for (int i = 0; i < size && kind.hasValues(); i++) {
                 cells[to + HEADER + i] = moved(cells[to + HEADER + i]);
             }
-            heap.enter(Values.entry(cells[to + Values.UPPER_HASH], (to << 1) | Values.tagOf(kind)));
+            heap.enter(Values.entry(
+                    cells[to + Values.UPPER_HASH], (to << 1) | Values.tagOf(kind, cells, to + HEADER, size)));
             heap.count++;
             from += Values.room(size);
             to += Values.room(size);

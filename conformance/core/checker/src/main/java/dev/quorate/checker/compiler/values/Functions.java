@@ -48,23 +48,23 @@ public final class Functions {
         return index >= 0 ? values.part(function, index + 1) : lookUp(values, function, x);
     }
 
-    /** The same for an argument that probably has this index in the domain. */
-    public static int applyAt(Values values, int function, int x, int index) {
-        return isAt(values, function, x, index) ? values.part(function, index + 1) : apply(values, function, x);
+    /** The same for a function that is probably a table with this domain, in which the argument has this index. */
+    public static int applyAt(Values values, int function, int x, int domain, int index) {
+        return isTable(function) && values.part(function, 0) == domain
+                ? values.part(function, index + 1)
+                : apply(values, function, x);
     }
 
     /** The same for {@link #peek}. */
-    public static int peekAt(Values values, int function, int x, int index) {
-        return isAt(values, function, x, index) ? values.part(function, index + 1) : peek(values, function, x);
+    public static int peekAt(Values values, int function, int x, int domain, int index) {
+        return isTable(function) && values.part(function, 0) == domain
+                ? values.part(function, index + 1)
+                : peek(values, function, x);
     }
 
     /** The index of an argument in the domain of a table, if it is quickly found; otherwise -1. */
     public static int indexOf(Values values, int function, int x) {
         return isTable(function) ? Sets.scan(values, values.part(function, 0), x) : -1;
-    }
-
-    private static boolean isAt(Values values, int table, int x, int index) {
-        return isTable(table) && index < values.size(table) - 1 && values.part(values.part(table, 0), index) == x;
     }
 
     /**

@@ -97,6 +97,11 @@ public final class Heap {
         pinned = used;
     }
 
+    /** Whether compiled code may refer to a value. */
+    public boolean isPinned(int value) {
+        return Values.address(value) < pinned;
+    }
+
     /** Adds something that forgets its values before a collection. */
     public void addCache(Runnable forget) {
         caches.add(forget);

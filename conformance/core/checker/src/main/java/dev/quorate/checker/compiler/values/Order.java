@@ -13,8 +13,7 @@ public final class Order {
         if (one == other) {
             return true;
         }
-        boolean arePlain = Values.isSmall(one & other)
-                || ((one & Values.TAG) == Values.STRING_TAG && (other & Values.TAG) == Values.STRING_TAG);
+        boolean arePlain = Values.isSmall(one & other) || (Values.isName(one) && Values.isName(other));
         return !arePlain && compare(values, one, other) == 0;
     }
 
@@ -25,10 +24,10 @@ public final class Order {
             return one < other ? -1 : 1;
         }
         int tag = one & Values.TAG;
-        if (tag != (other & Values.TAG) || tag > Values.STRING_TAG) {
+        if (tag != (other & Values.TAG) || tag > Values.NAME_TAG) {
             return compareOthers(values, one, other);
         }
-        return tag == Values.STRING_TAG ? compareNames(values, one, other) : compareParts(values, one, other);
+        return tag == Values.NAME_TAG ? compareNames(values, one, other) : compareParts(values, one, other);
     }
 
     /** The smaller set or table comes first. Otherwise the first difference decides; a table's domain is its first part. */
@@ -46,6 +45,9 @@ public final class Order {
     }
 
     private static int compareNames(Values values, int one, int other) {
+        if (values.kind(one) != values.kind(other)) {
+            return values.kind(one) == Kind.MODEL_VALUE ? -1 : 1;
+        }
         int order = Integer.compare(values.part(one, 0), values.part(other, 0));
         return order != 0 ? order : values.text(one).compareTo(values.text(other));
     }
@@ -95,11 +97,11 @@ public final class Order {
 
     /** Whether this is a model value that differs from every other value. */
     static boolean isUntyped(Values values, int value) {
-        return values.kind(value) == Kind.MODEL_VALUE && typeOf(values, value) == 0;
+        return Values.isName(value) && values.kind(value) == Kind.MODEL_VALUE;
     }
 
     /** The model value {@code A_x} has the type {@code A}. 0 stands for none. */
     private static int typeOf(Values values, int modelValue) {
-        return values.size(modelValue) > 3 && values.part(modelValue, 2) == '_' ? values.part(modelValue, 1) : 0;
+        return Values.isName(modelValue) ? 0 : values.part(modelValue, 1);
     }
 }

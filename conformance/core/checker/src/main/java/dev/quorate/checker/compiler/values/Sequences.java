@@ -36,12 +36,12 @@ public final class Sequences {
         return Functions.table(values, sequence);
     }
 
-    private static boolean isString(int value) {
-        return (value & Values.TAG) == Values.STRING_TAG;
+    private static boolean isString(Values values, int value) {
+        return Values.isName(value) && values.kind(value) == Kind.STRING;
     }
 
     public static int length(Values values, int sequence) {
-        return Values.small(values.size(isString(sequence) ? sequence : require(values, sequence)) - 1);
+        return Values.small(values.size(isString(values, sequence) ? sequence : require(values, sequence)) - 1);
     }
 
     public static int head(Values values, int sequence) {
@@ -70,8 +70,8 @@ public final class Sequences {
     }
 
     public static int concatenation(Values values, int first, int second) {
-        if (isString(first)) {
-            if (!isString(second)) {
+        if (isString(values, first)) {
+            if (!isString(values, second)) {
                 throw values.expected("a string", second);
             }
             return values.string(values.text(first) + values.text(second));
@@ -93,10 +93,10 @@ public final class Sequences {
         int from = Numbers.intOf(values, first);
         int to = Numbers.intOf(values, last);
         if (from > to) {
-            return isString(sequence) ? values.string("") : Values.EMPTY_TUPLE;
+            return isString(values, sequence) ? values.string("") : Values.EMPTY_TUPLE;
         } else if (from < 1 || to > length) {
             throw values.failure("SubSeq from %s to %s is not within %s", first, last, sequence);
-        } else if (isString(sequence)) {
+        } else if (isString(values, sequence)) {
             return values.string(values.text(sequence).substring(from - 1, to));
         }
         int start = values.height();

@@ -56,17 +56,22 @@ public final class Sets {
 
     /** The index of a value in a listed set, if it is among the first in this very form; otherwise -1. It never fails. */
     static int scan(Values values, int set, int x) {
+        int guess = guess(values, set, x);
+        return guess >= 0 && guess < values.size(set) && values.part(set, guess) == x
+                ? guess
+                : scanFirst(values, set, x);
+    }
+
+    /** Most sets of numbers are ranges, and most sets of names have consecutive ranks. */
+    private static int guess(Values values, int set, int x) {
+        int least = set == Values.EMPTY_SET ? 0 : values.part(set, 0);
+        return Values.isName(x) && Values.isName(least) ? values.part(x, 0) - values.part(least, 0) : (x - least) >> 1;
+    }
+
+    private static int scanFirst(Values values, int set, int x) {
         int[] cells = values.cells;
         int first = Values.address(set) + Heap.HEADER;
-        int size = Values.sizeIn(cells[first - Heap.HEADER]);
-        if (Values.isSmall(x) && size > 0) {
-            // Most sets of numbers are ranges.
-            int guess = (x - cells[first]) >> 1;
-            if (guess >= 0 && guess < size && cells[first + guess] == x) {
-                return guess;
-            }
-        }
-        for (int i = 0, end = Math.min(size, 2 * SHORT); i < end; i++) {
+        for (int i = 0, end = Math.min(values.size(set), 2 * SHORT); i < end; i++) {
             if (cells[first + i] == x) {
                 return i;
             }
@@ -115,7 +120,9 @@ public final class Sets {
     }
 
     public static boolean isSubset(Values values, int set, int other) {
-        if (values.kind(set) == Kind.SUBSETS && values.kind(other) == Kind.SUBSETS) {
+        if (isListed(set | other) && isAmong(values, set, other)) {
+            return true;
+        } else if (values.kind(set) == Kind.SUBSETS && values.kind(other) == Kind.SUBSETS) {
             return isSubset(values, values.part(set, 0), values.part(other, 0));
         }
         int elements = Listing.enumerable(values, set);
@@ -125,6 +132,18 @@ public final class Sets {
             }
         }
         return true;
+    }
+
+    /** Whether a listed set has each element of another one, in the same form. It compares nothing but addresses. */
+    private static boolean isAmong(Values values, int set, int other) {
+        int[] cells = values.cells;
+        int at = Values.address(set) + Heap.HEADER;
+        int end = at + values.size(set);
+        int first = Values.address(other) + Heap.HEADER;
+        for (int i = first, last = first + values.size(other); i < last && at < end; i++) {
+            at += cells[i] == cells[at] ? 1 : 0;
+        }
+        return at == end;
     }
 
     /** {@code set \cup {x}}. */

@@ -21,45 +21,60 @@ public final class Symmetry {
     private final Group group;
     private final boolean sorts;
     private final int width;
+
+    /** The last tuple, what each of its parts adds to each column, and the sums of these. The next one mostly differs in few. */
+    private final int[] last;
+
+    private final long[] summands;
     private final long[] sums;
 
     /** The hashes of values under single renamings, if this sorts. */
     private final long[] renamedHashes;
 
-    public Symmetry(Values values, Group group) {
+    /** @param size the number of parts of each tuple */
+    public Symmetry(Values values, Group group, int size) {
         this.values = values;
         this.group = group;
         sorts = group.renamings.size() > MOST_RENAMINGS && group.isFull() && group.names.length < Long.SIZE;
         width = sorts ? group.names.length : group.renamings.size();
+        last = new int[size];
+        summands = new long[size * width];
         sums = new long[width];
         renamedHashes = new long[sorts ? 1 << 17 : 0];
-        values.heap.addCache(() -> Arrays.fill(renamedHashes, 0));
+        values.heap.addCache(() -> {
+            Arrays.fill(last, 0);
+            Arrays.fill(renamedHashes, 0);
+        });
     }
 
     /** The fingerprint of a tuple of settled values. */
     public long fingerprint(int[] parts) {
-        long[] all = sums;
-        Arrays.fill(all, 0);
-        long fixed = 0;
         for (int i = 0; i < parts.length; i++) {
-            int row = rowOf(parts[i]);
-            if (row == FIXED) {
-                fixed += Hashes.at(i, values.hash(parts[i]));
-            } else {
-                long factor = Hashes.at(i, 0) | 1;
-                for (int column = 0; column < all.length; column++) {
-                    all[column] += read(row, column) * factor;
-                }
+            if (parts[i] != last[i]) {
+                replace(i, parts[i]);
             }
         }
         if (sorts) {
-            return Hashes.stir(fixed + leastBySorting(parts));
+            return Hashes.stir(leastBySorting(parts));
         }
+
         long least = Long.MAX_VALUE;
-        for (long sum : all) {
+        for (long sum : sums) {
             least = Math.min(least, sum);
         }
-        return Hashes.stir(fixed + least);
+        return Hashes.stir(least);
+    }
+
+    private void replace(int index, int part) {
+        int row = rowOf(part);
+        long factor = Hashes.at(index, 0) | 1;
+        long fixed = row == FIXED ? Hashes.at(index, values.hash(part)) : 0;
+        for (int column = 0; column < width; column++) {
+            long summand = row == FIXED ? fixed : read(row, column) * factor;
+            sums[column] += summand - summands[index * width + column];
+            summands[index * width + column] = summand;
+        }
+        last[index] = part;
     }
 
     private int rowOf(int value) {

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * One thread's way to read and make the values of a {@link Heap}.
  *
  * <p>An odd {@code int} is a number of 31 bits. An even one is an address, with a tag that tells sets, functions and
- * strings from all else. 0 is no value. To make a value, {@link #push} its parts, and call {@link #make}.
+ * names from all else. 0 is no value. To make a value, {@link #push} its parts, and call {@link #make}.
  *
  * <p>A value's hash depends only on its content. So it is the same in every run and on every machine, and it outlives
  * the value.
@@ -19,7 +19,10 @@ public final class Values {
     static final int TAG = 7;
     static final int SET_TAG = 0;
     static final int FUNCTION_TAG = 2;
-    static final int STRING_TAG = 4;
+
+    /** A string, or a model value without a type. Any two can be compared. */
+    static final int NAME_TAG = 4;
+
     private static final int OTHER_TAG = 6;
 
     // The first values of each heap. See addConstants.
@@ -224,7 +227,7 @@ public final class Values {
             }
         }
         height = start;
-        return intern((size << SIZE_SHIFT) | flag | kind.code(), hash, tagOf(kind));
+        return intern((size << SIZE_SHIFT) | flag | kind.code(), hash, tagOf(kind, cells, to, size));
     }
 
     /** The value with these parts. */
@@ -385,11 +388,17 @@ public final class Values {
         return Kind.ALL[header & KIND_BITS];
     }
 
-    static int tagOf(Kind kind) {
-        if (kind == Kind.SET) {
-            return SET_TAG;
+    /** The tag of a value whose parts are in an array. */
+    static int tagOf(Kind kind, int[] parts, int first, int size) {
+        if (kind == Kind.SET || kind == Kind.FUNCTION) {
+            return kind == Kind.SET ? SET_TAG : FUNCTION_TAG;
         }
-        return kind == Kind.FUNCTION ? FUNCTION_TAG : kind == Kind.STRING ? STRING_TAG : OTHER_TAG;
+        boolean isTyped = kind == Kind.MODEL_VALUE && size > 3 && parts[first + 2] == '_';
+        return kind == Kind.STRING || (kind == Kind.MODEL_VALUE && !isTyped) ? NAME_TAG : OTHER_TAG;
+    }
+
+    static boolean isName(int value) {
+        return (value & TAG) == NAME_TAG;
     }
 
     static long entry(int upperHash, int value) {
