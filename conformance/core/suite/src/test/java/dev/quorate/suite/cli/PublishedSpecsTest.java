@@ -106,20 +106,18 @@ class PublishedSpecsTest {
 
     @Test
     @Tag("full")
-    void javaCodeThatCouldNotSeeItsPropertiesIsRefused() throws IOException {
+    void javaCodeSeesThePropertiesOfItsCheck() throws IOException {
         module("lib/Scale", "Marks == 1");
         write("lib/Scale.java", """
                 public class Scale {
                     public static tlc2.value.impl.Value Marks() {
-                        int length = (int) new java.io.File("two.txt").length();
-                        return tlc2.value.impl.IntValue.gen(length * Integer.getInteger("dial.factor"));
+                        return tlc2.value.impl.IntValue.gen(2 * Integer.getInteger("dial.factor"));
                     }
                 }""");
         compile("lib/Scale.java");
-        write("specs/two.txt", "12");
         write("quorate.yaml", "library: lib\nproperties:\n  dial.factor: 3");
-        check("specs", "-Ddial.factor=4").assertEnds(2, "would not see the properties", "--tla2tools");
-        assertEquals(List.of("Dial.cfg", "Dial.tla", "two.txt"), files("specs"));
+        check("specs").assertEnds(0, " 6 states");
+        check("specs", "-Ddial.factor=4").assertEnds(0, " 8 states");
     }
 
     @Test

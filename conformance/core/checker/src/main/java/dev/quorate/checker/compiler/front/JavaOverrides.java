@@ -49,19 +49,16 @@ public final class JavaOverrides {
         } else if (files.indexes().size() > 1) {
             throw refusal("each of " + files.indexes() + " has a class TLCOverrides, and only one can be loaded."
                     + " Rename yours, and name both in the property " + index);
-        } else if (around.hasOwnProperties()) {
-            throw refusal("the Java overrides in " + files.overrides().getFirst()
-                    + " run in Quorate's JVM, and would not see the properties of this check");
         }
         files.requireFitForBundledTlc();
         // The copy keeps the user's static fields, so no other spec gets it.
         Finder finder = (Finder) new TlcLoader().create("dev.quorate.checker.isolated.OverridingMethods");
         Map<String, Host> all = new LinkedHashMap<>(extensions);
-        finder.find(files, modules, names)
-                .forEach((operator, method) -> all.putIfAbsent(
-                        operator,
-                        (values, arguments) ->
-                                Trees.valueOf(values, method.apply(trees(operator, values, arguments)))));
+        around.withProperties(() -> finder.find(files, modules, names))
+                .forEach((operator, method) -> all.putIfAbsent(operator, (values, arguments) -> {
+                    List<Value> given = trees(operator, values, arguments);
+                    return Trees.valueOf(values, around.withProperties(() -> method.apply(given)));
+                }));
         return all;
     }
 

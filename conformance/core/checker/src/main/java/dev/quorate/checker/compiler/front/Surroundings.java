@@ -3,7 +3,9 @@ package dev.quorate.checker.compiler.front;
 import dev.quorate.checker.compiler.values.Values;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
@@ -11,6 +13,9 @@ import java.util.function.Supplier;
 
 /** What a spec can reach besides its states: the output, registers, random numbers, files, and the search's figures. */
 public final class Surroundings {
+    /** Guards the JVM's properties, so that no check sees those of another. */
+    private static final Object SYSTEM = new Object();
+
     private final Consumer<String> printer;
     private final Map<String, String> properties;
     private final Logs logs;
@@ -134,13 +139,23 @@ public final class Surroundings {
     }
 
     String property(String name, String otherwise) {
-        return properties.getOrDefault(name, System.getProperty(name, otherwise));
+        synchronized (SYSTEM) {
+            return properties.getOrDefault(name, System.getProperty(name, otherwise));
+        }
     }
 
-    /** Whether it has a property that the JVM lacks. */
-    boolean hasOwnProperties() {
-        return properties.entrySet().stream()
-                .anyMatch(each -> !each.getValue().equals(System.getProperty(each.getKey())));
+    /** Runs a user's Java code, which finds the properties of this check among those of the JVM. */
+    <T> T withProperties(Supplier<T> code) {
+        synchronized (SYSTEM) {
+            Map<String, Optional<String>> before = new HashMap<>();
+            properties.forEach((name, value) -> before.put(name, Optional.ofNullable(System.setProperty(name, value))));
+            try {
+                return code.get();
+            } finally {
+                before.forEach((name, old) -> old.ifPresentOrElse(
+                        value -> System.setProperty(name, value), () -> System.clearProperty(name)));
+            }
+        }
     }
 
     void exit() {

@@ -1,6 +1,7 @@
 package dev.quorate.checker.compiler.front;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.compiler.search.ModelChecker;
@@ -111,13 +112,17 @@ class JavaOverridesTest {
     }
 
     @Test
-    void propertiesThatAnOverrideWouldNotSeeAreRefused() throws IOException {
-        compile("Own", "public class Own { public static Value Same(Value v) { return v; } }");
+    void anOverrideSeesThePropertiesOfItsCheckAndLeavesNoneBehind() throws IOException {
+        compile("Own", """
+                public class Own {
+                    public static Value Same(Value v) { return IntValue.gen(Integer.getInteger("own.factor")); }
+                }""");
         TlcOptions options = TlcOptions.DEFAULT.withProperties(Map.of("own.factor", "3"));
         assertEnds(
-                Verdict.INVALID,
-                "--tla2tools",
-                new ModelChecker(model("TRUE"), List.of(), options, Options.DEFAULT, _ -> {}).check());
+                Verdict.VERIFIED,
+                "",
+                new ModelChecker(model("Same(x) = 3"), List.of(), options, Options.DEFAULT, _ -> {}).check());
+        assertNull(System.getProperty("own.factor"));
     }
 
     private static void assertEnds(Verdict verdict, String message, TlcResult result) {
