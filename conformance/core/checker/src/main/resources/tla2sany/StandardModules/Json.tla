@@ -1,6 +1,6 @@
 -------------------------------- MODULE Json --------------------------------
-(* The operators of a newer TLC's module Json, for the bundled TLC.          *)
-(* The class tlc2.additions.FileOperators gives them their meaning.          *)
+(* The operators of a newer TLC's module Json. The compiler gives them their *)
+(* meaning; the bundled TLC cannot evaluate them.                            *)
 
 ToJson(value) == CHOOSE text : TRUE
 ToJsonArray(value) == CHOOSE text : TRUE

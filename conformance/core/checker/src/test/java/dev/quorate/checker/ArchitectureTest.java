@@ -27,7 +27,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("tlc2..", "tla2sany..", "util..");
 
-    /** Any other class would get the JVM's own TLC, without our corrections. */
+    /** Any other class would get the JVM's own TLC, whose static fields all threads would share. */
     @ArchTest
     static final ArchRule ONLY_THEY_USE_ISOLATED_CLASSES = noClasses()
             .that()

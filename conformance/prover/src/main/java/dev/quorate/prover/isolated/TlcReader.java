@@ -41,7 +41,6 @@ import tla2sany.semantic.SymbolNode;
 import tla2sany.st.Location;
 import tla2sany.st.SyntaxTreeConstants;
 import tla2sany.st.TreeNode;
-import tlc2.corrections.Definitions;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.ModelConfig;
 import tlc2.util.Context;
@@ -176,7 +175,7 @@ final class TlcReader implements Spec.Reader, Spec {
                 hidden,
                 replaced,
                 any -> Optional.empty(),
-                body -> body.getToolObject(tool) instanceof OpValue code && !Definitions.followsItsDefinition(code));
+                body -> body.getToolObject(tool) instanceof OpValue);
     }
 
     private void refuseActionsInModules() {

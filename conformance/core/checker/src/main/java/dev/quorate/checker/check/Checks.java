@@ -115,7 +115,7 @@ public record Checks(
 
     /** Searches a model for its steps. */
     public Search steps(Model model, SpecSteps.Kind kind, Consumer<String> progress) {
-        return new EngineChoice(this, model, Optional.of(kind), Long.MAX_VALUE, progress).search();
+        return new EngineChoice(this, model, Optional.of(kind), progress).search(_ -> true);
     }
 
     /** Whether the user has not chosen another TLC. */

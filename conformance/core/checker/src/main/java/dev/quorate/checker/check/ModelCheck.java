@@ -2,7 +2,6 @@ package dev.quorate.checker.check;
 
 import dev.quorate.checker.compiler.search.EngineError;
 import dev.quorate.checker.graph.Search;
-import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
@@ -13,10 +12,6 @@ import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Status;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -33,9 +28,6 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
     private static final String LATE_CYCLES =
             "any liveness is checked after fixed numbers of states; a TLC from --tla2tools goes by the clock, and may find a cycle sooner";
 
-    private static final String SLOW_DEFINITIONS =
-            "some operators of the CommunityModules are far slower without their Java code, which needs --tla2tools";
-
     private static final String COPIED_DEFINITIONS =
             "copies of the CommunityModules, such as SequencesExt, can be far slower unless --library names their jar";
 
@@ -43,8 +35,6 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** A model with a recorded size has ended before, but its spec may have changed since. */
     private static final int RECORDED_PATIENCE_SECONDS = 120;
-
-    private record Found(Search search, Optional<String> whyTlc) {}
 
     /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
     ModelOutcome run() {
@@ -67,12 +57,10 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         }
     }
 
-    /** Why an official TLC may be much faster. */
+    /** Why a check may take much longer than it needs to. */
     private Optional<String> whySlow() {
         ModuleFiles files = new ModuleFiles(model.module(), checks.library());
-        if (!files.communityCode().isEmpty()) {
-            return Optional.of(SLOW_DEFINITIONS);
-        } else if (files.mentions("SequencesExt") && files.communityOperators().isEmpty()) {
+        if (files.mentions("SequencesExt") && files.communityOperators().isEmpty()) {
             return Optional.of(COPIED_DEFINITIONS);
         }
         boolean mayHaveLiveness = checks.tlc().simulation().isEmpty()
@@ -109,78 +97,22 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** @param failed receives a violation or an error before it is explained, which may take longer than the search */
     private ModelOutcome judged(Consumer<ModelOutcome> failed) {
-        Found found = withNamedProperty(search(model, Long.MAX_VALUE));
-        TlcResult result = found.search.result();
+        EngineChoice choice = new EngineChoice(checks, model, criteria.steps(), progress);
+        Search search = choice.search(criteria::accepts);
+        TlcResult result = search.result();
         // To evaluate only an expression, the TLA+ Toolbox writes a false initial predicate, and marks it.
         if (result.hasNoStates()
                 && ModelFile.hasBehaviours(model.text())
                 && !TextFile.readLeniently(model.module()).contains("@modelBehaviorNoSpec")) {
             result = result.lacking("any behaviour, because no initial state is within the model");
         }
-        ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
+        ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(choice.whyTlc()), search);
         if (outcome.status() != Status.FAILED
                 || !List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())) {
             return outcome;
         }
         failed.accept(outcome);
-        // We cannot tell whether a newer TLC could evaluate this, so every error of the bundled one gets the hint.
-        return result.verdict() == Verdict.ERROR
-                        && found.whyTlc.isPresent()
-                        && checks.usesBundledTlc()
-                        && !result.message().contains("--tla2tools")
-                ? explained(outcome).withNote("If this spec works with a newer TLC, choose that one with --tla2tools.")
-                : explained(outcome);
-    }
-
-    private Found search(Model searched, long most) {
-        EngineChoice choice = new EngineChoice(checks, searched, criteria.steps(), most, progress);
-        Search search = choice.agreed(choice.search(), criteria);
-        return new Found(search, choice.whyTlc());
-    }
-
-    /** The bundled TLC does not say which temporal property is violated. So this checks one at a time. */
-    private Found withNamedProperty(Found found) {
-        TlcResult result = found.search.result();
-        List<String> properties = model.configuration().properties();
-        boolean isNamed =
-                result.loop().isEmpty() || properties.contains(result.property().orElse(""));
-        if (isNamed || !checks.usesBundledTlc()) {
-            return found;
-        }
-        // For a property that holds, the search might never end. With several workers, the counts of TLC vary.
-        long most = 2 * result.distinct();
-        for (String property : properties) {
-            Found alone = searchWith(
-                    ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property)), most);
-            if (alone.search.result().loop().isPresent()) {
-                return alone;
-            }
-            // Without its name, the violation would differ from the one that the model expects.
-            if (model.expectation().violates().isPresent()) {
-                TimeLimit.check();
-            }
-        }
-        return found;
-    }
-
-    /** Searches with another text of the configuration. */
-    private Found searchWith(String configuration, long most) {
-        try {
-            // The name of the file is the name of the model.
-            Path folder = Files.createTempDirectory("quorate-");
-            Path file = folder.resolve(model.name() + ".cfg");
-            // After the time limit, the JVM does not wait for this thread.
-            folder.toFile().deleteOnExit();
-            file.toFile().deleteOnExit();
-            try {
-                Files.writeString(file, configuration);
-                return search(ModelFile.readPlain(file, model.spec(), model.module(), model.expectation()), most);
-            } finally {
-                Folders.delete(folder);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write a temporary file: " + e.getMessage(), e);
-        }
+        return explained(outcome);
     }
 
     /** A model with a planted fault is derived from another one, and has no configuration file. */

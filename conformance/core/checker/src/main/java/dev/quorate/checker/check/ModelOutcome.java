@@ -70,7 +70,8 @@ public record ModelOutcome(
     /** The outcome if the engine and TLC differ. */
     static ModelOutcome of(Model model, EngineError error) {
         String message = error.getMessage()
-                + "\nThis is a bug in Quorate; please report it. With --tla2tools, an official TLC checks the model alone.";
+                + "\nThis is a bug in Quorate, or in TLC 1.7.3 if that has searched too. With --tla2tools, an official TLC"
+                + " checks the model alone; please report it if that contradicts Quorate.";
         return of(model, TlcResult.undecided(message, 0, Duration.ZERO), List.of(message), Status.ENGINE_ERROR);
     }
 
@@ -154,11 +155,7 @@ public record ModelOutcome(
                 boolean isCountedTwice = byTlc.isPresent()
                         && result.distinct() > expected.distinct().orElse(Long.MAX_VALUE)
                         && ModelFile.mayCountOrbitsTwice(model);
-                // The recorded number is the compiler's, which may let other states stand for the rest than TLC does.
-                boolean endsElsewhere = byTlc.isPresent()
-                        && expected.violates().isPresent()
-                        && model.configuration().mergesStates();
-                if (!isCountedTwice && !endsElsewhere) {
+                if (!isCountedTwice) {
                     compare("expected %,d distinct states, found %,d", expected.distinct(), result.distinct(), found);
                 }
                 compare("expected a depth of %d, found %d", expected.depth(), result.depth(), found);

@@ -1,6 +1,7 @@
 package dev.quorate.checker.engine;
 
 import dev.quorate.checker.compiler.code.Term;
+import dev.quorate.checker.compiler.front.Inspector;
 import dev.quorate.checker.compiler.front.Restrictions;
 import dev.quorate.checker.compiler.front.Surroundings;
 import dev.quorate.checker.compiler.syntax.Place;
@@ -42,6 +43,21 @@ public final class Replay {
         }
     }
 
+    /** Whether the trace begins with an initial state, and each step that changes a variable is one of the spec. */
+    public boolean isBehaviour() {
+        return open.explained(() -> "the steps of the trace", () -> {
+            Inspector inspector = new Inspector(open.spec);
+            Frame start = frameOf(inspector.formula(inspector.behaviours().init()));
+            start.setState(new int[states.getFirst().length], 1);
+            start.setNext(states.getFirst());
+            Frame step = frameOf(inspector.formula(inspector.behaviours().next()));
+            return start.values.isTrue(start.run(0))
+                    && IntStream.range(0, states.size())
+                            .allMatch(i -> Arrays.equals(states.get(i), after(i))
+                                    || step.values.isTrue(in(i, step).getAsInt()));
+        });
+    }
+
     /** The place of one of the spec's {@link Restrictions} that is known to rule out the trace. */
     public Optional<Place> brokenRestriction() {
         return open.explained(
@@ -66,9 +82,13 @@ public final class Replay {
         return () -> {
             open.spec.surroundings().watch(() -> new Surroundings.Figures(0, 0, 0, 0), () -> upTo(index));
             frame.setState(states.get(index), index + 1);
-            frame.setNext(states.get(index + 1 < states.size() ? index + 1 : afterLast));
+            frame.setNext(after(index));
             return frame.run(0);
         };
+    }
+
+    private int[] after(int index) {
+        return states.get(index + 1 < states.size() ? index + 1 : afterLast);
     }
 
     private int[] upTo(int index) {

@@ -44,7 +44,6 @@ import java.util.stream.Stream;
  * Without a recorded result, a model must violate nothing.
  */
 public final class FolderChecks {
-    private static final String NO_CACHE = "TLCCache saves time only with --tla2tools";
 
     private final boolean recording;
 
@@ -276,11 +275,7 @@ public final class FolderChecks {
         if (modules.stale().isPresent()) {
             return ModelOutcome.stale(model, modules.stale().get());
         }
-        boolean lacksCache = modules.asksForCache() && checksOf(model).usesBundledTlc();
-        ModelOutcome outcome = searched(model, lacksCache ? line -> progress.accept(line + "; " + NO_CACHE) : progress);
-        if (lacksCache) {
-            outcome = outcome.withNote(NO_CACHE);
-        }
+        ModelOutcome outcome = searched(model, progress);
         if (outcome.status() == Status.BAD_INPUT && modules.algorithmError().isPresent()) {
             return ModelOutcome.of(
                     model, TlcResult.invalid(modules.algorithmError().get()));

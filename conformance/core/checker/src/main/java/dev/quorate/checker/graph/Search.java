@@ -9,4 +9,9 @@ import java.util.Optional;
  * @param steps the steps of the spec; empty if they were not asked for, or if the model was not verified
  * @param paths leads to the places of these steps
  */
-public record Search(TlcResult result, Optional<SpecSteps> steps, Paths paths) {}
+public record Search(TlcResult result, Optional<SpecSteps> steps, Paths paths) {
+    /** The same search with another result. */
+    public Search with(TlcResult other) {
+        return new Search(other, steps, paths);
+    }
+}

@@ -1,18 +1,18 @@
 package dev.quorate.checker.isolated;
 
-import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
-import dev.quorate.checker.tlc.TlcLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tla2sany.parser.SyntaxTrees;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import util.ToolIO;
@@ -45,18 +45,12 @@ public final class Specs {
 
     private static Tool read(Path root, Path file, String text, List<Path> library) {
         ConfigurationSyntax.check(file, text);
-        // Keep TLC from printing. The engine reports the results itself.
+        // Keep TLC from printing.
         ToolIO.setMode(ToolIO.TOOL);
         ToolIO.reset();
+        SyntaxTrees.forgetOpenComments();
         TlcNames.reset();
         ModuleFiles files = new ModuleFiles(root, library);
-        if (!files.indexes().isEmpty()) {
-            // This copy of TLC may have loaded our class of that name. Without theirs, placeholders would be evaluated.
-            throw new BadInputException(
-                    files.indexes().get(0) + ": its class TLCOverrides works only with `quorate check`");
-        } else if (Specs.class.getClassLoader() instanceof TlcLoader copy) {
-            files.classPath().forEach(copy::addOverrides);
-        }
         try {
             Path copies = Files.createTempDirectory("quorate-modules-");
             try {
@@ -64,7 +58,7 @@ public final class Specs {
                 modules.write(copies);
                 Path model = Files.writeString(
                         copies.resolve(String.valueOf(file.getFileName()).replaceFirst("(\\.cfg)?$", ".cfg")),
-                        modules.completed(text));
+                        modules.completed(ModelFile.without(text, "ALIAS", "POSTCONDITIONS?")));
                 String configuration = model.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
                 return new FastTool(files.rootName(), configuration, new SpecResolver(copies, files));
             } finally {

@@ -203,18 +203,6 @@ public final class TlcValues {
         throw new IllegalArgumentException("expected a set, found " + value);
     }
 
-    /** A field of a record; null if it does not exist. */
-    public static Object field(Object value, String name) {
-        if (value instanceof RecordValue record) {
-            for (int i = 0; i < record.names.length; i++) {
-                if (record.names[i].toString().equals(name)) {
-                    return record.values[i];
-                }
-            }
-        }
-        return null;
-    }
-
     private static List<Value> toValues(Object[] values) {
         List<Value> converted = new ArrayList<>(values.length);
         for (Object value : values) {

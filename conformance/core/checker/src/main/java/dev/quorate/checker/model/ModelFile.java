@@ -176,6 +176,20 @@ public final class ModelFile {
                 .collect(Collectors.joining());
     }
 
+    /** A configuration with spaces in place of the sections whose keywords match one of these patterns. */
+    public static String without(String configuration, String... keywords) {
+        StringBuilder text = new StringBuilder(configuration);
+        int end = configuration.length();
+        for (MatchResult section :
+                SECTION.matcher(code(configuration)).results().toList().reversed()) {
+            if (section.group().matches(String.join("|", keywords))) {
+                blank(text, section.start(), end);
+            }
+            end = section.start();
+        }
+        return text.toString();
+    }
+
     /** Whether a configuration names behaviours to search. Without them, TLC checks only the assumptions. */
     public static boolean hasBehaviours(String configuration) {
         return code(configuration).matches("(?s).*\\b(SPECIFICATION|INIT)\\b.*");

@@ -162,19 +162,19 @@ public record Project(List<Path> library, Map<String, String> properties) {
     }
 
     /**
-     * Makes sure that properties are not ignored where TLC runs in this JVM.
+     * Makes sure that properties are not ignored where a spec is evaluated without them.
      *
      * @throws BadInputException if this JVM was not started with them
      */
     public static void requireInThisJvm(Map<String, String> properties) {
         properties.forEach((name, value) -> expect(
                 value.equals(System.getProperty(name)),
-                "cannot set the property %s, because TLC runs inside this JVM here. Start the JVM with it, as with  JAVA_TOOL_OPTIONS=-D%s=%s"
+                "cannot set the property %s, because the spec is evaluated inside this JVM here. Start the JVM with it, as with  JAVA_TOOL_OPTIONS=-D%s=%s"
                         .formatted(name, name, value)));
     }
 
     /**
-     * The library for reading a module with TLC in this JVM: the given entries, then those of its project.
+     * The library for reading a module in this JVM: the given entries, then those of its project.
      *
      * @throws BadInputException if the project is invalid, or has properties that this JVM lacks
      */

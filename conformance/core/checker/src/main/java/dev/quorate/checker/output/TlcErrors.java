@@ -12,14 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tlc2.additions.Overrides;
 import tlc2.output.EC;
-import tlc2.tool.ErrorReplay;
 
 /**
  * The errors that TLC has printed, and what they mean. The first one decides. TLC's exit status cannot: it is 255 for
@@ -43,17 +40,9 @@ final class TlcErrors {
     /** Initial states without an action, and temporal formulas that TLC does not support. */
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
 
-    /** The forms of specs, properties and overrides of which a newer TLC supports some. */
-    private static final Set<Integer> NEWER = Set.of(2115, 2173, 2213, 2214, 2231, 2232, 2236, 2281);
-
-    private static final Pattern COMPARISON = Pattern.compile("Attempted to (compare|check equality)");
-    private static final Pattern UNASSIGNED = Pattern.compile("the identifier (\\w+) is either undefined");
-
-    /** Operators that the bundled TLC lacks. These errors have no code of their own. */
-    private static final Pattern MISSING = Pattern.compile(
-            Pattern.quote(Overrides.UNSUPPORTED)
-                    + "|NoClassDefFoundError|NoSuch(Method|Field)Error"
-                    + "|does not support action composition|encountered a temporal formula|the value of a variable contains \\{ <");
+    /** What a version of TLC lacks. These errors have no code of their own. */
+    private static final Pattern MISSING = Pattern.compile("NoClassDefFoundError|NoSuch(Method|Field)Error"
+            + "|does not support action composition|encountered a temporal formula");
 
     /** Memory, the disk, and bugs of TLC. */
     private static final Set<Integer> SYSTEM = Set.of(
@@ -94,19 +83,10 @@ final class TlcErrors {
 
     private record Place(String module, int line, int column) {}
 
-    /** An error that {@link ErrorReplay} has found, with its call stack and perhaps a state. */
-    private record Replayed(String message, StringBuilder calls, StringBuilder state) {}
-
     private final List<Printed> printed = new ArrayList<>();
-    private final List<Replayed> replayed = new ArrayList<>();
 
     void add(int code, String text) {
-        switch (code) {
-            case ErrorReplay.ERROR -> replayed.add(new Replayed(text, new StringBuilder(), new StringBuilder()));
-            case ErrorReplay.CALLS -> replayed.getLast().calls.append(text);
-            case ErrorReplay.STATE -> replayed.getLast().state.append(text);
-            default -> printed.add(new Printed(code, text));
-        }
+        printed.add(new Printed(code, text));
     }
 
     boolean isEmpty() {
@@ -148,23 +128,6 @@ final class TlcErrors {
         return isEvaluation ? Verdict.ERROR : Verdict.INVALID;
     }
 
-    /** Whether a result is due to a formula that a newer TLC may know, such as an assignment by {@code \subseteq}, or inside ENABLED. */
-    boolean needsNewerTlc(TlcResult result) {
-        if (isEmpty() || result.message().contains("--tla2tools")) {
-            return false;
-        }
-        boolean isAssignment = UNASSIGNED
-                .matcher(first().text)
-                .results()
-                .anyMatch(name -> result.details().places().stream()
-                        .anyMatch(place -> place.text().contains("ENABLED")
-                                || place.text().matches(".*\\b" + name.group(1) + "'?\\s*\\\\subseteq.*")));
-        return isAssignment
-                || NEWER.contains(first().code)
-                || (result.verdict() == Verdict.INVALID
-                        && MISSING.matcher(first().text).find());
-    }
-
     /**
      * The name of the violated property. If TLC names several, it is the one that the model expects, or else the first.
      * TLC 1.7.3 does not name temporal properties, so this works only if the model has just one.
@@ -196,10 +159,7 @@ final class TlcErrors {
         Printed first = first();
         String message = TlcMessages.whole(first.text);
         if (first.code != FALSE_ASSUMPTION && first.code != FAILED_ASSUMPTION) {
-            return COMPARISON.matcher(message).find()
-                    ? message
-                            + "\nIf these are parts of records with different fields, a newer TLC can compare those (--tla2tools)."
-                    : message;
+            return message;
         }
         String name = placesIn(first.text)
                 .findFirst()
@@ -257,35 +217,16 @@ final class TlcErrors {
         } else if (TlcMessages.isViolation(first.code)) {
             return List.of();
         }
-        Stream<String> own = printed.stream()
-                .filter(error -> error.code == NESTED_EXPRESSIONS && !WITHOUT_STACK.contains(first.code))
-                .map(Printed::text);
         List<Place> places = new ArrayList<>();
-        replay().map(found -> Stream.of(found.calls.toString()))
-                .orElse(own)
-                .flatMap(TlcErrors::placesIn)
+        printed.stream()
+                .filter(error -> error.code == NESTED_EXPRESSIONS && !WITHOUT_STACK.contains(first.code))
+                .flatMap(error -> placesIn(error.text))
                 .forEach(places::add);
         Collections.reverse(places);
         printed.stream()
                 .filter(error -> error.code != NESTED_EXPRESSIONS)
                 .forEach(error -> placesIn(error.text).forEach(places::add));
         return Collections.unmodifiableList(places);
-    }
-
-    /** The heading and the text of the state in which the first error happens. TLC's trace may end before it. */
-    Optional<String> state() {
-        return replay().map(found -> found.state.toString()).filter(state -> !state.isEmpty());
-    }
-
-    /** The replay of the first error. A value may look different the second time, but the first line has none. */
-    private Optional<Replayed> replay() {
-        String message = TlcMessages.whole(first().text);
-        Predicate<Replayed> beginsAlike =
-                found -> found.message.lines().limit(1).anyMatch(message::contains);
-        return replayed.stream()
-                .filter(found -> message.contains(found.message))
-                .findFirst()
-                .or(() -> replayed.stream().filter(beginsAlike).findFirst());
     }
 
     private static Stream<Place> placesIn(String text) {

@@ -1,6 +1,5 @@
 package dev.quorate.checker.output;
 
-import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.source.ModuleTexts;
@@ -14,26 +13,23 @@ import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
 import dev.quorate.checker.value.ValuePool;
-import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tlc2.tool.ErrorReplay;
 
 /**
  * Parses the output of TLC's option {@code -tool}: messages between marker lines, which contain a code and a class (1
@@ -43,14 +39,8 @@ public final class TlcOutput {
     /** Starts the line that explains why the visitor failed. */
     public static final String VISITOR_MARK = "@!@!@VISITOR ";
 
-    /** The codes of our messages after a search. */
-    public static final int NEVER_FIRED = 9004;
-
-    public static final int RANDOM = 9005;
-    public static final int LOG_LINE = 9006;
+    /** The code of our message that no state stands for another. */
     public static final int NOT_MERGED = 9007;
-    public static final int STEPS = 9008;
-    public static final int UNCHECKED = 9009;
 
     /** Inside a message, the marker of a nested one may follow some text. */
     private static final Pattern START = Pattern.compile("(.*)@!@!@STARTMSG (-?\\d+):(\\d+) @!@!@");
@@ -113,8 +103,8 @@ public final class TlcOutput {
     /** Null if the trace does not fit into memory. */
     private ValuePool pool = new ValuePool();
 
-    /** The last text of each of the messages that are only looked up. */
-    private final Map<Integer, String> told = new HashMap<>();
+    /** The codes of the messages that are only looked up. */
+    private final Set<Integer> told = new HashSet<>();
 
     private boolean isParsed;
     private boolean hasStarted;
@@ -195,9 +185,9 @@ public final class TlcOutput {
                         .forEach(printed);
             }
             case COMPUTING_STATES -> hasStarted = true;
-            case ErrorReplay.ERROR, ErrorReplay.CALLS, ErrorReplay.STATE -> errors.add(code, text);
-            case NEVER_FIRED, RANDOM, LOG_LINE, NOT_MERGED, STEPS, UNCHECKED, SIMULATION -> told.put(code, text);
-            case FINISHED -> isCompleted |= told.containsKey(SIMULATION);
+
+            case NOT_MERGED, SIMULATION -> told.add(code);
+            case FINISHED -> isCompleted |= told.contains(SIMULATION);
             case SIMULATION_PROGRESS ->
                 SIMULATED.matcher(text).results().forEach(found -> {
                     generated = number(found.group(1));
@@ -280,35 +270,24 @@ public final class TlcOutput {
     /** The result of a run that has ended. */
     public TlcResult result(Model model, ModuleTexts modules, TlcOptions options, int exitStatus, Duration time) {
         boolean hasPostcondition = ModelFile.code(model.text()).matches("(?s).*\\bPOSTCONDITIONS?\\b.*");
-        // An official TLC goes on with the postcondition, which may have errors of its own.
-        errors.inTrace()
-                .filter(any -> options.jars().isEmpty() || !hasPostcondition)
-                .ifPresent(why -> {
-                    printed.accept(TlcMessages.warning("TLC could not rebuild the counterexample: " + why));
-                    trace.clear();
-                    headings.clear();
-                    loop = OptionalInt.empty();
-                });
+        // TLC goes on with the postcondition, which may have errors of its own.
+        errors.inTrace().filter(any -> !hasPostcondition).ifPresent(why -> {
+            printed.accept(TlcMessages.warning("TLC could not rebuild the counterexample: " + why));
+            trace.clear();
+            headings.clear();
+            loop = OptionalInt.empty();
+        });
         TlcResult result = ofTlc(model, modules, exitStatus, time);
-        boolean isMerged = model.configuration().mergesStates() && !told.containsKey(NOT_MERGED);
+        boolean isMerged = model.configuration().mergesStates() && !told.contains(NOT_MERGED);
         if (result.verdict() != Verdict.VERIFIED) {
-            return options.jars().isEmpty() && errors.needsNewerTlc(result)
-                    ? TlcResult.invalid(result.message()
-                            + "\nA newer TLC may be able to check this; choose an official one with --tla2tools")
-                    : result;
+            return result;
         } else if (isCutShort) {
             String why = "the spec has ended the search early, with TLCSet(\"exit\", TRUE)";
             // A trace spec ends when it has matched its log, and its postcondition says so.
             return hasPostcondition ? result.onlyTested(why) : stopped(why, time);
         } else if (options.simulation().isPresent()) {
-            TlcOptions.Simulation walks = options.simulation().get();
-            String length = told.containsKey(STEPS)
-                    ? String.format(
-                            Locale.ROOT,
-                            " of %.1f steps on average",
-                            (double) number(told.get(STEPS)) / walks.behaviours())
-                    : "";
-            return result.onlyTested("random behaviours" + length + ", with " + walks);
+            return result.onlyTested(
+                    "random behaviours, with " + options.simulation().get());
         } else if (checksLiveness && isMerged && distinct > 0) {
             String why =
                     "a VIEW or a SYMMETRY may have merged or split states, and then TLC can miss a violation of liveness";
@@ -317,11 +296,10 @@ public final class TlcOutput {
                     : stopped(
                             "TLC has found no violation, but " + why
                                     + ".\nCheck it in a model without VIEW and SYMMETRY."
-                                    + " For a folder, --accept-view takes TLC's answer."
-                                    + "\nA newer TLC (--tla2tools) knows more formulas to be safety properties",
+                                    + " For a folder, --accept-view takes TLC's answer.",
                             time);
         }
-        return told.containsKey(RANDOM) ? result.onlyTested(TlcResult.RANDOM) : result;
+        return result;
     }
 
     /** Whether TLC has taken a property for liveness, and so has looked only at fair behaviours. */
@@ -329,22 +307,11 @@ public final class TlcOutput {
         return checksLiveness;
     }
 
-    private Optional<SourceLine> logLine() {
-        return Optional.ofNullable(told.get(LOG_LINE))
-                .map(text -> text.split("\n", 3))
-                .map(parts -> new SourceLine(
-                        Folders.relative(Path.of(URI.create(parts[0]))), Integer.parseInt(parts[1]), 1, parts[2]));
-    }
-
     private TlcResult ofTlc(Model model, ModuleTexts modules, int exitStatus, Duration time) {
         Verdict verdict = verdict(exitStatus);
         boolean isFound = verdict == Verdict.VIOLATED || verdict == Verdict.ERROR;
-        List<SourceLine> places = new ArrayList<>();
-        if (isFound) {
-            places.addAll(errors.lines(modules, headings.isEmpty() ? "" : headings.getLast()));
-            logLine().ifPresent(places::add);
-            errors.state().ifPresent(this::addLastState);
-        }
+        List<SourceLine> places =
+                isFound ? errors.lines(modules, headings.isEmpty() ? "" : headings.getLast()) : List.of();
         return new TlcResult(
                 verdict,
                 exitStatus == 0 && verdict != Verdict.VERIFIED ? GENERAL_ERROR : exitStatus,
@@ -362,12 +329,8 @@ public final class TlcOutput {
                         places,
                         headings.stream().map(TlcOutput::action).toList(),
                         List.of(),
-                        Optional.ofNullable(told.get(NEVER_FIRED))
-                                .filter(any -> verdict == Verdict.VERIFIED)
-                                .map(names -> names.lines().toList()),
-                        isFound
-                                ? List.of()
-                                : told.getOrDefault(UNCHECKED, "").lines().toList()));
+                        Optional.empty(),
+                        List.of()));
     }
 
     /**
@@ -378,7 +341,7 @@ public final class TlcOutput {
         int last = trace.size() - 1;
         Matcher second = BACK.matcher(text);
         int first = second.find() ? Integer.parseInt(second.group(1)) - 2 : last;
-        boolean isLonger = first >= 0 && first < last && !told.containsKey(SIMULATION);
+        boolean isLonger = first >= 0 && first < last && !told.contains(SIMULATION);
         if (isLonger) {
             // Its heading stays, as that of the step back.
             trace.remove(last);
@@ -408,16 +371,6 @@ public final class TlcOutput {
             trace.get(i).forEach((name, value) -> printed.accept("/\\ " + name + " = " + value));
         }
         trace.replaceAll(state -> Map.of());
-    }
-
-    /** TLC's trace may end before a state in which a constraint, the VIEW or a temporal property cannot be evaluated. */
-    private void addLastState(String text) {
-        Map<String, Value> state = state(text.substring(text.indexOf('\n') + 1));
-        Map<String, Value> last = trace.isEmpty() ? state : trace.getLast();
-        // An ALIAS shows other variables.
-        if (state.keySet().equals(last.keySet()) && !state.equals(last)) {
-            addState(text);
-        }
     }
 
     /** TLC calls an action without a name "Action". */

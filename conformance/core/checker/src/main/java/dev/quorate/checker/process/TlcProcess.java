@@ -6,7 +6,6 @@ import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.SpecResolver;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.output.TlcOutput;
-import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,14 +27,8 @@ import java.util.Arrays;
 import java.util.List;
 import tlc2.TLC;
 import tlc2.TLCGlobals;
-import tlc2.additions.LogLines;
-import tlc2.corrections.Definitions;
-import tlc2.corrections.Simulations;
 import tlc2.output.EC;
 import tlc2.tool.Action;
-import tlc2.tool.EarlyLiveness;
-import tlc2.tool.ErrorReplay;
-import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
 import tlc2.util.IStateWriter;
 
@@ -57,16 +50,8 @@ public final class TlcProcess {
     /** The folder of the prepared modules, in the temporary folder. */
     static final String COPIES = "modules";
 
-    /** The folder of the patched classes. An official TLC has none. */
-    static final String PATCHED = "patched";
-
     /** The file with the root module, followed by the library: one URI in each line. */
     static final String PATH = "path.txt";
-
-    /** The properties with the arguments of {@link EarlyLiveness#plan}. */
-    static final String LIVENESS_AFTER = "quorate.livenessAfter";
-
-    static final String MOST_STATES = "quorate.mostStates";
 
     /** The exit status if the visitor is done before the search. */
     private static final int VISITOR_DONE = 98;
@@ -111,14 +96,7 @@ public final class TlcProcess {
         if (watch != null) {
             watch.attach(tlc);
         }
-        if (Files.exists(temporary(PATCHED))) {
-            EarlyLiveness.plan(Long.getLong(LIVENESS_AFTER), Long.getLong(MOST_STATES));
-        }
         int code = tlc.process();
-        if (Files.exists(temporary(PATCHED))) {
-            printObservations();
-        }
-        ErrorReplay.after(code);
         int status = EC.ExitStatus.errorConstantToExitStatus(code);
         if (watch != null && watch.visitor != null && status == EC.ExitStatus.SUCCESS) {
             try {
@@ -154,21 +132,10 @@ public final class TlcProcess {
                         jvm.halt(EC.ExitStatus.ERROR);
                     }
                 }
-            } else if (!thread.isInterrupted() && !(error instanceof TimeLimit.Over)) {
+            } else if (!thread.isInterrupted()) {
                 fail(error);
             }
         });
-    }
-
-    private static void printObservations() {
-        TlcMessages.print(TlcOutput.NEVER_FIRED, String.join("\n", Coverage.neverFired()));
-        TlcMessages.print(TlcOutput.STEPS, Simulations.steps());
-        if (Definitions.wasRandom()) {
-            TlcMessages.print(TlcOutput.RANDOM, "");
-        }
-        LogLines.last()
-                .ifPresent(line -> TlcMessages.print(
-                        TlcOutput.LOG_LINE, line.file().toUri() + "\n" + line.line() + "\n" + line.text()));
     }
 
     /**

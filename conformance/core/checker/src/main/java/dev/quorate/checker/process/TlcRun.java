@@ -8,14 +8,11 @@ import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleFiles;
-import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.output.TlcOutput;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TimeLimit;
-import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
-import dev.quorate.checker.tlc.TlcPatches;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.value.Value;
@@ -75,16 +72,13 @@ public final class TlcRun {
     private Consumer<String> printed = line -> {};
 
     /** Our first two tiers of tests set this property. Most of their models have a few states, and do not say so. */
-    private boolean isShort = Boolean.getBoolean("quorate.shortRuns");
+    private final boolean isShort = Boolean.getBoolean("quorate.shortRuns");
 
     /** Whether a simulation writes each behaviour to a file. */
     private boolean savesBehaviours;
 
     /** Whether the model's properties are replaced by {@link #NEVER}. */
     private boolean seeksFairBehaviour;
-
-    private long livenessAfter = Long.MAX_VALUE;
-    private long mostStates = Long.MAX_VALUE;
 
     /**
      * Prepares a run.
@@ -106,19 +100,6 @@ public final class TlcRun {
     /** Sets the listener for the lines that the spec prints, and for TLC's warnings. */
     public TlcRun printing(Consumer<String> listener) {
         printed = listener;
-        return this;
-    }
-
-    /** Lets the bundled TLC check liveness during the search; see {@link tlc2.tool.EarlyLiveness#plan}. */
-    public TlcRun checkingLiveness(long first, long most) {
-        livenessAfter = first;
-        mostStates = most;
-        return this;
-    }
-
-    /** Sets whether to use JVM options for a short run, whatever the model expects. */
-    public TlcRun expectingShortRun(boolean value) {
-        isShort = value;
         return this;
     }
 
@@ -199,12 +180,6 @@ public final class TlcRun {
         }
         ModuleTexts modules = new ModuleTexts(model.module(), library, options.jars());
         Process process = workspace.start(command(workspace.folder, job, modules), home());
-        if (options.jars().isEmpty() && options.properties().containsKey("tlc2.tool.queue.IStateQueue")) {
-            String ignored = "the bundled TLC always searches breadth first; IStateQueue needs --tla2tools";
-            // The search may never end without it.
-            progress.accept(Progress.NOTE + ignored);
-            printed.accept(TlcMessages.warning(ignored));
-        }
         TlcOutput output = new TlcOutput(progress, printed);
         AtomicBoolean timedOut = new AtomicBoolean();
         watch(process, start, timedOut);
@@ -220,15 +195,13 @@ public final class TlcRun {
                 : output.result(model, modules, options, status, time);
         boolean holds = List.of(Verdict.VERIFIED, Verdict.TESTED).contains(result.verdict());
         // For the bundled TLC, the compiler looks for it.
-        boolean isWholeCheck = mostStates == Long.MAX_VALUE
-                && !seeksFairBehaviour
-                && !options.jars().isEmpty();
+        boolean isWholeCheck = !seeksFairBehaviour && !options.jars().isEmpty();
         return holds && isWholeCheck && output.checksLiveness() ? withFairBehaviour(result) : result;
     }
 
     /** Without a fair behaviour, all liveness holds. TLC does not say whether there is one, so a second search looks for it. */
     private TlcResult withFairBehaviour(TlcResult result) throws IOException {
-        TlcRun second = new TlcRun(model, library, options).checkingLiveness(1_000, Long.MAX_VALUE);
+        TlcRun second = new TlcRun(model, library, options);
         second.seeksFairBehaviour = true;
         progress.accept("looking for a fair behaviour");
         try (Workspace workspace = new Workspace()) {
@@ -259,18 +232,15 @@ public final class TlcRun {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         options.memory().ifPresent(memory -> command.add("-Xmx" + memory));
         command.addAll(flags());
-        // Our corrections take room on the stack, and must not overflow it where plain TLC would not.
+        // With the default, a recursion of 60 steps can overflow the stack.
         command.add("-Xss4m");
         // TLC keeps fingerprints in off-heap memory. The JVM would print a warning about that.
         command.add("--sun-misc-unsafe-memory-access=allow");
-        command.add("-D" + TlcProcess.LIVENESS_AFTER + "=" + livenessAfter);
-        command.add("-D" + TlcProcess.MOST_STATES + "=" + mostStates);
         options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         if (options.jars().isEmpty()) {
             // The default set of fingerprints gives the same result, and cannot hang (issue 1112 of TLC).
             command.removeIf(option -> option.startsWith("-Dtlc2.tool.fp.FPSet.impl="));
         }
-        command.add("-D" + TlcOptions.STARTED_IN + "=" + Path.of("").toAbsolutePath());
         command.add("-Djava.io.tmpdir=" + folder);
         command.add("-XX:ErrorFile=" + folder.resolve("crash.log"));
         command.add("-Dtlc2.TLC.progressInterval=10");
@@ -288,7 +258,9 @@ public final class TlcRun {
         String text = seeksFairBehaviour
                 ? ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "ALIAS", "", "PROPERTY", NEVER))
                 : model.text();
-        Path configuration = Files.writeString(folder.resolve(model.name() + ".cfg"), modules.completed(text));
+        // The bundled TLC does not know an ALIAS, which cannot change its verdict.
+        String known = options.jars().isEmpty() ? ModelFile.without(text, "ALIAS") : text;
+        Path configuration = Files.writeString(folder.resolve(model.name() + ".cfg"), modules.completed(known));
         Path copies = Files.createDirectory(folder.resolve(TlcProcess.COPIES));
         if (seeksFairBehaviour) {
             Files.writeString(
@@ -307,12 +279,8 @@ public final class TlcRun {
         options.simulation()
                 .ifPresent(walks -> command.addAll(List.of(
                         "-simulate", files + "num=" + walks.behaviours(), "-depth", Integer.toString(walks.depth()))));
-        if (options.jars().isEmpty()) {
-            // With TLC's own intermediate checks, the result would depend on timing.
-            command.addAll(List.of("-lncheck", "final"));
-            // Nobody recovers from a checkpoint, and TLC writes that of its graph while the workers use it.
-            command.addAll(List.of("-checkpoint", "0"));
-        }
+        // Nobody recovers from a checkpoint.
+        command.addAll(List.of("-checkpoint", "0"));
         command.add(seeksFairBehaviour ? NEVER : root);
         return command;
     }
@@ -336,7 +304,7 @@ public final class TlcRun {
     }
 
     /**
-     * The classpath of this JVM, with the chosen version of TLC. Only the bundled version is patched. TLC takes the
+     * The classpath of this JVM, with the chosen version of TLC.  TLC takes the
      * first class {@code TLCOverrides} that it finds, so that of a library comes before ours.
      */
     private String classpath(Path folder) throws IOException {
@@ -354,9 +322,7 @@ public final class TlcRun {
                                     .formatted(ModuleFiles.INDEX_CLASS, File.pathSeparator));
         } else if (options.jars().isEmpty()) {
             files.requireFitForBundledTlc();
-            Path patched = folder.resolve(TlcProcess.PATCHED);
-            TlcPatches.write(patched);
-            return Library.join(Stream.of(List.of(patched), files.indexes(), Library.split(own), files.classPath())
+            return Library.join(Stream.of(files.indexes(), Library.split(own), files.classPath())
                     .flatMap(List::stream)
                     .map(entry -> withoutSeparator(entry, folder)));
         }

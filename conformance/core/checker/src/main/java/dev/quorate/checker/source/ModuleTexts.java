@@ -273,11 +273,6 @@ public final class ModuleTexts {
                 : "%s\nCONSTANT %s = %s\n".formatted(configuration, UNDEFINED, UNDEFINED);
     }
 
-    /** Whether a module seems to call {@code TLCCache}. */
-    public boolean asksForCache() {
-        return modules.values().stream().anyMatch(module -> module.text().contains("TLCCache("));
-    }
-
     /** Whether an algorithm has the option with which the translator adds {@code PROPERTY Termination} to a configuration. */
     public boolean asksForTermination() {
         return modules.values().stream()

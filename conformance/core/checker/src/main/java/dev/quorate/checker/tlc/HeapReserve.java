@@ -24,10 +24,9 @@ public final class HeapReserve {
     private HeapReserve() {}
 
     /**
-     * Does work that may fill the heap. It must call {@link TimeLimit#check} often, as TLC's evaluation does.
+     * Does work that may fill the heap. It must call {@link TimeLimit#check} often.
      *
-     * @throws OutOfMemoryError if the heap has run full. This replaces a result or an exception, because TLC may have taken it
-     *     for an error of the spec
+     * @throws OutOfMemoryError if the heap has run full. This replaces a result or an exception
      */
     public static <T> T givingWay(Supplier<T> work) {
         SoftReference<byte[]> own = LATEST.updateAndGet(HeapReserve::renewed);

@@ -18,7 +18,7 @@ public final class TimeLimit {
 
     private TimeLimit() {}
 
-    /** Ends interrupted work. It is an error, so that TLC does not take it for a problem of the spec. */
+    /** Ends interrupted work. It is an error, so that nobody takes it for a problem of the spec. */
     public static final class Over extends Error {
         private static final long serialVersionUID = 1L;
 

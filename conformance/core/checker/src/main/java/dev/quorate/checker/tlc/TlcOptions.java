@@ -40,9 +40,6 @@ public record TlcOptions(
         }
     }
 
-    /** The property that tells TLC's process the working directory of its parent. */
-    public static final String STARTED_IN = "quorate.startedIn";
-
     /** The included version of TLC, without limits. */
     public static final TlcOptions DEFAULT =
             new TlcOptions(List.of(), Optional.empty(), Optional.empty(), OptionalInt.empty());

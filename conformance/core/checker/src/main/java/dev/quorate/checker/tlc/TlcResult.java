@@ -182,16 +182,9 @@ public record TlcResult(
                 new Details(details.places, details.actions, details.printed, Optional.of(actions), details.unchecked));
     }
 
-    /** The same result with what another search says about actions that never fire, and about what is unchecked. */
+    /** The same result with what another search has printed, and says about actions that never fire and what is unchecked. */
     public TlcResult withFindingsOf(TlcResult other) {
-        return with(
-                trace,
-                new Details(
-                        details.places,
-                        details.actions,
-                        details.printed,
-                        other.details.neverFired,
-                        other.details.unchecked));
+        return with(trace, other.details);
     }
 
     /** The same result, which leaves this unchecked. */

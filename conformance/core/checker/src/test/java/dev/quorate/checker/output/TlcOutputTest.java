@@ -1,10 +1,12 @@
 package dev.quorate.checker.output;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.source.ModuleTexts;
-import dev.quorate.checker.tlc.BundledTlcTest;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
@@ -107,6 +109,17 @@ class TlcOutputTest {
         assertEquals(List.of("1", "Warning: Take care.", "2"), printed);
     }
 
+    @Test
+    void successNeedsTheWordOfTlcAndNoError() {
+        String success = message("2193:0", "Model checking completed.");
+        String error = message("1000:1", "It failed.");
+        assertEquals(Verdict.VERIFIED, read(success, 0).verdict());
+        assertEquals(Verdict.UNDECIDED, read("", 0).verdict());
+        assertEquals(Verdict.INVALID, read(error + success, 0).verdict());
+        assertEquals("It failed.", read(error, 0).message());
+        assertNotEquals(0, read(error, 0).exitStatus());
+    }
+
     private static String message(String kind, String text) {
         return "@!@!@STARTMSG %s @!@!@\n%s\n@!@!@ENDMSG %s @!@!@\n".formatted(kind, text, kind.substring(0, 4));
     }
@@ -114,7 +127,8 @@ class TlcOutputTest {
     private TlcResult read(String text, int status) {
         TlcOutput output = new TlcOutput(progress -> {}, printed::add);
         text.lines().forEach(output::line);
-        Model model = BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1145");
+        Path file = Path.of("src/test/resources/bundled-tlc/Bug1145.cfg");
+        Model model = ModelFile.readPlain(file, "own", file.resolveSibling("Bug1145.tla"), Expectation.VERIFIED);
         return output.result(
                 model, new ModuleTexts(model.module(), List.of()), TlcOptions.DEFAULT, status, Duration.ZERO);
     }

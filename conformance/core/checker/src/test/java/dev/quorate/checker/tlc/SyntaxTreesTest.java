@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +42,14 @@ class SyntaxTreesTest {
 
     /** The copy of TLC that was released last is used next, so all calls use the same one. */
     private static String read(Path module) {
-        return TlcLoader.run(SpecDescription.class.getName(), module, TlcOptions.DEFAULT, why -> why);
+        TlcLoader copy = TlcLoader.borrow();
+        try {
+            @SuppressWarnings("unchecked")
+            var description = (Function<Path, String>) copy.create(SpecDescription.class.getName());
+            return description.apply(module);
+        } finally {
+            copy.release();
+        }
     }
 
     @Test

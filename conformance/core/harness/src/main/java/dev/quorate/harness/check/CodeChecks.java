@@ -1,13 +1,15 @@
 package dev.quorate.harness.check;
 
 import dev.quorate.checker.check.Checks;
-import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.check.ExpectedResult;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ResultCache;
+import dev.quorate.checker.compiler.front.Source;
+import dev.quorate.checker.engine.OpenSpec;
 import dev.quorate.checker.graph.Paths;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
@@ -26,6 +28,7 @@ import dev.quorate.harness.transition.StepChecker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,20 +146,37 @@ public record CodeChecks(Checks checks, Traces traces) {
             return outcome.with("missing trace " + committed + "; run `quorate check --write-traces " + model + "`");
         }
         Trace trace = Itf.read(committed);
-        // Another TLC may find another counterexample. It has the same length, unless it ends in a loop. The engine,
-        // too, may find another loop if the graph has several, or another path if one state stands for others.
-        boolean mustBeTheSame = checks.usesBundledTlc()
-                && trace.loop().isEmpty()
-                && !(checks.engine() == Engine.STEPS && model.configuration().mergesStates());
-        boolean same = mustBeTheSame
-                ? Itf.print(trace).equals(Itf.print(traceOf(model, result)))
-                : trace.loop().isPresent() == result.loop().isPresent()
-                        && (trace.loop().isPresent()
-                                || trace.states().size() == result.trace().size());
+        // Another search may find another loop, or another path of the same length.
+        boolean isAlike = trace.loop().isPresent() == result.loop().isPresent()
+                && (trace.loop().isPresent()
+                        || trace.states().size() == result.trace().size());
+        Trace found = traceOf(model, result);
+        boolean same = trace.states().equals(found.states()) && trace.loop().equals(found.loop())
+                ? Itf.print(trace).equals(Itf.print(found))
+                : isAlike && isBehaviour(trace, model, result.trace().getFirst().get(Trace.EVENT));
         return same
                 ? outcome
                 : outcome.with("the counterexample differs from " + committed
                         + "; if the change is intended, run `quorate check --write-traces " + model + "`");
+    }
+
+    /** @param firstEvent the value of that variable in an initial state, which a trace does not keep */
+    private boolean isBehaviour(Trace trace, Model model, Value firstEvent) {
+        List<Map<String, Value>> states = new ArrayList<>();
+        for (Trace.State state : trace.states()) {
+            states.add(new HashMap<>(state.values()));
+            states.getLast().put(Trace.EVENT, state.event().orElse(firstEvent));
+        }
+        try {
+            return OpenSpec.withRoom(Optional.empty(), () -> {
+                OpenSpec spec = new OpenSpec(
+                        new Source(model, checks.library()), checks.tlc().properties());
+                return new dev.quorate.checker.engine.Replay(spec, states, trace.loop()).isBehaviour();
+            });
+        } catch (BadInputException e) {
+            // Its states no longer fit the spec.
+            return false;
+        }
     }
 
     private ModelOutcome withReport(

@@ -1,7 +1,6 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.checker.check.Checks;
-import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
@@ -9,7 +8,9 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Size;
+import dev.quorate.checker.process.TlcRun;
 import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.trace.Traces;
@@ -123,12 +124,14 @@ final class TraceWriter {
     }
 
     private Status counterexample(Catalog catalog, Model model) {
-        // The committed traces are TLC's. The engine may find another loop.
+        // The committed traces are TLC's, but for loops: TLC looks for them by the clock, so its choice varies.
         Checks given = inputs.checks(catalog);
-        TlcResult result = new Checks(given.library(), given.tlc(), given.output(), Engine.TLC)
-                .withOneWorker()
-                .check(model, console::progress)
-                .result();
+        TlcResult result = given.check(model, console::progress).result();
+        if (result.verdict() == Verdict.VIOLATED && result.loop().isEmpty()) {
+            result = new TlcRun(model, given.library(), given.tlc().withWorkers(1))
+                    .reporting(console::progress)
+                    .run();
+        }
         if (!result.property().equals(model.expectation().violates())) {
             return unexpected(model, result);
         }
@@ -143,7 +146,7 @@ final class TraceWriter {
 
     private Status keep(Path file, Trace found) {
         Trace old = committed(file);
-        // If a planted step changes nothing, TLC may end its loop before that step.
+        // If a planted step changes nothing, a search may end its loop before that step.
         if (found.loop().isPresent()
                 && found.header().refusedAt().isEmpty()
                 && Replay.of(old, file.toString()).isAsExpected(old)) {

@@ -72,10 +72,9 @@ class TlcHabitsTest {
     @Test
     void aCycleIsFoundAtTheStartOfAHugeLevel() {
         box.model("""
-        EXTENDS Naturals, Sequences  VARIABLE q  Put == Len(q) < 3 /\\ \\E b \\in 0..255 : q' = Append(q, b)
-        Spec == q = <<>> /\\ [][Put]_q  Empties == Len(q) >= 2 ~> q = <<>>""", "SPECIFICATION Spec PROPERTY Empties")
-                .check("--engine", "both")
-                .assertEnds(1, "1,114,369 states");
+                EXTENDS Naturals, Sequences  VARIABLE q  Put == Len(q) < 3 /\\ \\E b \\in 0..255 : q' = Append(q, b)
+                Next == Put \\/ (Len(q) = 2 /\\ q' = <<>>)  Fills == <>(Len(q) = 3)
+                Spec == q = <<>> /\\ [][Next]_q /\\ WF_q(Next)""", "SPECIFICATION Spec PROPERTY Fills").check().assertEnds(1, "violates Fills", "1,984,257 states");
     }
 
     @Tag("full")
@@ -117,25 +116,11 @@ class TlcHabitsTest {
 
     @Tag("full")
     @Test
-    void tlcPrintsTheCycleOfAGraphThatIsLargerThanItsCache() {
-        box.model("""
-        EXTENDS Naturals  VARIABLES x, y, up  vars == <<x, y, up>>  Down == []<>~up
-        Boot == ~up /\\ \\E s \\in {<<x + 1, y>>, <<x, y + 1>>} : x' = s[1] /\\ y' = s[2] /\\ x' < 300 /\\ y' < 300 /\\ up' = (x' + y' = 598)
-        X == up /\\ x' = (x + 1) % 300 /\\ UNCHANGED <<y, up>>  Y == up /\\ y' = (y + 1) % 300 /\\ UNCHANGED <<x, up>>
-        Spec == x = 0 /\\ y = 0 /\\ up = FALSE /\\ [][Boot \\/ X \\/ Y]_vars /\\ WF_vars(X) /\\ WF_vars(Y)""", "SPECIFICATION Spec PROPERTY Down")
-                .check("--engine", "tlc", "--workers", "1")
-                .assertEnds(1, "violates Down", "x' = 299");
-    }
-
-    @Tag("full")
-    @Test
     void successorsMayHaveValuesOfDifferentKinds() {
         box.model("""
         EXTENDS Naturals, TLC  VARIABLES x, up  Up == <>up
         Next == up' = TRUE /\\ \\E n \\in 1..20 : x' = n \\/ x' = ToString(n)
-        Spec == x = 0 /\\ up = FALSE /\\ [][Next]_<<x, up>> /\\ WF_up(up' = TRUE)""", "SPECIFICATION Spec PROPERTY Up")
-                .check("--engine", "tlc")
-                .assertEnds(0, "41 states");
+        Spec == x = 0 /\\ up = FALSE /\\ [][Next]_<<x, up>> /\\ WF_up(up' = TRUE)""", "SPECIFICATION Spec PROPERTY Up").check().assertEnds(0, "41 states");
     }
 
     @Test
@@ -368,7 +353,7 @@ Next == x' = [i \\in 1..Len(x) + 1 |-> [a |-> i, b |-> %s]]""".formatted(field),
         Spec == at = 1 /\\ [][at <= %s /\\ at' = at + 1]_at
         Matched == [](at <= 3 => [](TLCGet("queue") = 1 \\/ at > 3))""";
         box.model(follow.formatted(3), "SPECIFICATION Spec PROPERTY Matched")
-                .check("--engine", "tlc")
+                .check()
                 .assertEnds(0, "verified");
         box.model(follow.formatted(2), "SPECIFICATION Spec PROPERTY Matched")
                 .check()

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.trace.Itf;
+import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.validation.Validation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -24,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tlc2.TLC;
 
-/** Specs for which {@code quorate check} once said ok, or never ended. {@code BundledTlcTest} has those of TLC. */
+/** Specs for which {@code quorate check} once said ok, or never ended. {@code BugsOfTlcTest} has those of TLC. */
 @Tag("long")
 class WrongVerdictsTest {
     private static final Path CASES =
@@ -243,7 +246,7 @@ class WrongVerdictsTest {
 
     @Tag("full")
     @Test
-    void aLoopKeepsTheRefusedStepThatTlcLeavesOut() throws Exception {
+    void aLoopKeepsTheRefusedStepThatTheSearchLeavesOut() throws Exception {
         String name = "traces/raft-complete/no-check-quorum.itf.json";
         String refused = Files.readString(Repository.ROOT.resolve(name));
         Files.createSymbolicLink(
@@ -266,6 +269,20 @@ class WrongVerdictsTest {
         Run.of("check", "raft/wrong", "--write-traces", "--home", folder.toString())
                 .assertEnds(1, "raft/wrong: expected ", "; found VERIFIED");
         assertFalse(Files.exists(folder.resolve("traces")));
+    }
+
+    @Test
+    void aCommittedCounterexampleMustBeABehaviourOfTheSpec() throws IOException {
+        Files.createSymbolicLink(
+                folder.resolve("specs"), Repository.ROOT.resolve("specs").toAbsolutePath());
+        String name = "traces/dns-cache/stale-read.itf.json";
+        Trace trace = Itf.read(Repository.ROOT.resolve(name));
+        List<Trace.State> swapped = new ArrayList<>(trace.states());
+        Collections.swap(swapped, 1, 2);
+        Itf.write(new Trace(trace.header(), trace.variables(), swapped, trace.loop()), folder.resolve(name));
+
+        Run.of("check", "dns-cache/stale-read", "--home", folder.toString())
+                .assertEnds(1, "the counterexample differs");
     }
 
     @Test

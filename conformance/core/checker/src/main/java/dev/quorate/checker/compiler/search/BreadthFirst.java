@@ -8,7 +8,6 @@ import dev.quorate.checker.compiler.search.Problem.Found;
 import dev.quorate.checker.compiler.values.Group;
 import dev.quorate.checker.compiler.values.Heap;
 import dev.quorate.checker.model.Progress;
-import dev.quorate.checker.tlc.LivenessSchedule;
 import dev.quorate.checker.tlc.TimeLimit;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.ArrayDeque;

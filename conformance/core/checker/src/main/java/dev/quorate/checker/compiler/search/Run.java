@@ -15,6 +15,7 @@ import dev.quorate.checker.compiler.values.Trees;
 import dev.quorate.checker.graph.Place;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class Run {
     private static final String MERGED =
             "a VIEW or a SYMMETRY may have merged or split states, and then a search can miss a violation of liveness";
+
+    private static final String BREADTH_FIRST = "Quorate always searches breadth first; IStateQueue needs --tla2tools";
 
     private final ModelChecker job;
     private final Optional<SpecSteps.Kind> kind;
@@ -88,6 +91,11 @@ final class Run {
         tlc.simulation().ifPresent(_ -> surroundings.setSimulation());
         Spec spec = source.spec(surroundings, Map.of());
         spec.modules().warnings().forEach(this::warn);
+        if (tlc.properties().containsKey("tlc2.tool.queue.IStateQueue")) {
+            // The search may never end without it, so this cannot wait for the result.
+            job.options().progress().accept(Progress.NOTE + BREADTH_FIRST);
+            warn(BREADTH_FIRST);
+        }
         results.setSpec(source, spec);
         return spec;
     }

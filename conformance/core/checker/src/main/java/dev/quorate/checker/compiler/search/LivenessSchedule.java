@@ -1,13 +1,10 @@
-package dev.quorate.checker.tlc;
+package dev.quorate.checker.compiler.search;
 
 /**
  * Decides when a search looks for cycles, because it may never end. The measure of its work is states times depth: in a model
  * without bounds, deeper states are larger and take longer. The clock would make the result vary.
  */
-public final class LivenessSchedule {
-    /** Within a level, the search asks again whenever it has expanded this many states. */
-    public static final int STRIDE = 1024;
-
+final class LivenessSchedule {
     /** The work grows by this factor from one check to the next. */
     private static final int GROWTH = 8;
 
@@ -18,12 +15,12 @@ public final class LivenessSchedule {
     private long statesBefore = Long.MAX_VALUE;
 
     /** @param first the work before the first check */
-    public LivenessSchedule(long first) {
+    LivenessSchedule(long first) {
         due = first;
     }
 
     /** Whether to check within a level, which has gone far beyond the threshold. */
-    public boolean isOverdue(long states, int level) {
+    boolean isOverdue(long states, int level) {
         if (states * level / 2 < due) {
             return false;
         }
@@ -32,7 +29,7 @@ public final class LivenessSchedule {
     }
 
     /** Whether to check before a level is searched. Levels count from 1. If it is likely to pass the threshold, the check comes first. */
-    public boolean isDue(long states, int level) {
+    boolean isDue(long states, int level) {
         long work = states * level;
         long expected = work * Math.max(1, Math.min(STEEPEST, states / statesBefore));
         statesBefore = Math.max(1, states);
