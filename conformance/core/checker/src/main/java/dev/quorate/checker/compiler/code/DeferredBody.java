@@ -50,6 +50,8 @@ final class DeferredBody implements Heap.Deferred {
     @Override
     public int at(Values values, int description, int x) {
         Machine machine = prepare().newMachine(values);
+        // A new interpreter would never come to report its work.
+        machine.program.spent(1);
         for (int i = 0; i < kept.size(); i++) {
             machine.bind(kept.get(i), values.part(description, i + 2));
         }

@@ -16,6 +16,12 @@ final class Product {
     private final Move[][] moves;
     private final Condition[][] labels;
 
+    private int lastNode = -1;
+    private int lastState;
+    private int firstStep;
+    private Move[] lastMoves = {};
+    private Condition[] lastLabels = {};
+
     /** A test of an edge. */
     interface Edges {
         boolean has(int node, int edge);
@@ -49,39 +55,52 @@ final class Product {
         return width == 1 ? node : node / width;
     }
 
-    private int obligations(int node) {
-        return width == 1 ? 0 : node % width;
+    /** Most questions are about the same node as the one before. */
+    private void turnTo(int node) {
+        if (node != lastNode) {
+            lastNode = node;
+            lastState = state(node);
+            lastMoves = moves[node - lastState * width];
+            lastLabels = labels[node - lastState * width];
+            firstStep = graph.firstStep(lastState);
+        }
     }
 
     int edges(int node) {
-        int state = state(node);
-        return (1 + graph.firstStep(state + 1) - graph.firstStep(state)) * moves[obligations(node)].length;
+        turnTo(node);
+        return (1 + graph.firstStep(lastState + 1) - firstStep) * lastMoves.length;
     }
 
     /** The first edges stutter. */
-    int step(int node, int edge) {
-        int ways = moves[obligations(node)].length;
-        return edge < ways ? StateGraph.STUTTER : graph.firstStep(state(node)) + (ways == 1 ? edge : edge / ways) - 1;
+    private int step(int edge) {
+        int ways = lastMoves.length;
+        return edge < ways ? StateGraph.STUTTER : firstStep + (ways == 1 ? edge : edge / ways) - 1;
+    }
+
+    private int way(int edge) {
+        return lastMoves.length == 1 ? 0 : edge % lastMoves.length;
     }
 
     Move move(int node, int edge) {
-        Move[] own = moves[obligations(node)];
-        return own[own.length == 1 ? 0 : edge % own.length];
+        turnTo(node);
+        return lastMoves[way(edge)];
     }
 
     int target(int node, int edge) {
-        int step = step(node, edge);
-        return node(
-                step == StateGraph.STUTTER ? state(node) : graph.target(step),
-                move(node, edge).target());
+        turnTo(node);
+        int step = step(edge);
+        return node(step == StateGraph.STUTTER ? lastState : graph.target(step), lastMoves[way(edge)].target());
     }
 
     boolean exists(int node, int edge) {
-        Condition[] own = labels[obligations(node)];
-        return own[own.length == 1 ? 0 : edge % own.length].holds(state(node), step(node, edge));
+        turnTo(node);
+        return lastLabels[way(edge)].holds(lastState, step(edge));
     }
 
     Edges where(Condition condition) {
-        return (node, edge) -> condition.holds(state(node), step(node, edge));
+        return (node, edge) -> {
+            turnTo(node);
+            return condition.holds(lastState, step(edge));
+        };
     }
 }

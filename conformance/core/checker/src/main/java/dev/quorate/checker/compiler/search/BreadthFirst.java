@@ -103,7 +103,9 @@ final class BreadthFirst {
             for (int level = 1; goesOn() && next < graph.states.size(); level++) {
                 long end = graph.states.size();
                 graph.beginLevel();
-                for (boolean isDue = schedule.isDue(end, level); goesOn() && next < end; ) {
+                // The initial states have no steps yet.
+                boolean isDue = schedule.isDue(end, level) && level > 1;
+                while (goesOn() && next < end) {
                     // The graph may be infinite. A fair cycle in a part of it is one in the whole.
                     Optional<Found> cycle = isDue ? cycles.find() : Optional.empty();
                     if (cycle.isPresent()) {
