@@ -25,6 +25,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 
 /**
  * Hashes everything that a check result depends on: files, modules with their dependencies, and classes with theirs.
@@ -161,7 +164,11 @@ final class ContentHash {
         return once("file " + file, () -> {
             stamps.putIfAbsent(file, stampOf(file));
             try {
-                return Files.exists(file) ? hash(Files.readAllBytes(file)) : "none";
+                if (!Files.exists(file)) {
+                    return "none";
+                }
+                byte[] content = Files.readAllBytes(file);
+                return file.toString().endsWith(".jar") ? checksums(content) : hash(content);
             } catch (IOException e) {
                 throw new UncheckedIOException(file + ": cannot read the file", e);
             }
@@ -234,6 +241,13 @@ final class ContentHash {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the class " + name, e);
         }
+    }
+
+    /** For megabytes, SHA-256 would take a fifth of a short check, because the JVM has not compiled it yet. */
+    private static String checksums(byte[] content) {
+        List<Checksum> sums = List.of(new CRC32(), new CRC32C());
+        sums.forEach(sum -> sum.update(content));
+        return content.length + " " + sums.stream().map(Checksum::getValue).toList();
     }
 
     private static String hash(byte[] content) {

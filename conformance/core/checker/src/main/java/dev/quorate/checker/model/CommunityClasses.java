@@ -2,6 +2,7 @@ package dev.quorate.checker.model;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,7 +23,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** The Java classes of the CommunityModules. They need a newer TLC, and the bundled one has its own code for them. */
+/** The Java classes of the CommunityModules. They need a newer TLC, and the compiler has its own code for them. */
 final class CommunityClasses {
     /** The operators for which we have code, a refusal, or a definition that means the same. Each line begins with their module. */
     private static final Set<String> KNOWN = """
@@ -60,6 +62,8 @@ final class CommunityClasses {
     // The tags in the constant pool: of a class, and of the fields and methods that are used.
     private static final Set<Integer> CLASS = Set.of(7);
     private static final Set<Integer> MEMBERS = Set.of(9, 10, 11);
+
+    private static final Map<String, List<Overridden>> IN_JARS = new ConcurrentHashMap<>();
 
     private CommunityClasses() {}
 
@@ -103,6 +107,12 @@ final class CommunityClasses {
     }
 
     private static List<Overridden> compiledIn(Path entry) {
+        return Files.isRegularFile(entry)
+                ? IN_JARS.computeIfAbsent(Library.versionOf(entry), _ -> read(entry))
+                : read(entry);
+    }
+
+    private static List<Overridden> read(Path entry) {
         List<Overridden> found = new ArrayList<>();
         try {
             for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX), CLASS)) {

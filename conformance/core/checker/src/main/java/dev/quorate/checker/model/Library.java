@@ -28,6 +28,9 @@ public final class Library {
     /** The folder for each version of a jar. */
     private static final Map<String, Path> FOLDERS = new ConcurrentHashMap<>();
 
+    /** The files in each version of a jar. */
+    private static final Map<String, Set<String>> NAMES = new ConcurrentHashMap<>();
+
     private Library() {}
 
     /** The entries of a list that is written like a class path. */
@@ -131,14 +134,23 @@ public final class Library {
 
     /** Whether a folder or jar has a file. */
     static boolean has(Path entry, String file) {
-        if (!Files.isRegularFile(entry)) {
-            return entry.resolve(file).toFile().exists();
-        }
+        return Files.isRegularFile(entry)
+                ? NAMES.computeIfAbsent(versionOf(entry), _ -> namesIn(entry)).contains(file)
+                : entry.resolve(file).toFile().exists();
+    }
+
+    private static Set<String> namesIn(Path entry) {
         try (ZipFile jar = new ZipFile(entry.toFile())) {
-            return jar.getEntry(file) != null;
+            return jar.stream().map(ZipEntry::getName).collect(Collectors.toSet());
         } catch (IOException e) {
             throw new BadInputException(entry + ": cannot read the jar: " + e.getMessage(), e);
         }
+    }
+
+    /** A key that changes with a jar. */
+    static String versionOf(Path jar) {
+        File file = jar.toAbsolutePath().toFile();
+        return file + " " + file.lastModified() + " " + file.length();
     }
 
     /** The bytes of such a file; empty if it is missing. A class loader would close the jar for all threads. */
@@ -160,9 +172,7 @@ public final class Library {
      */
     public static Path folderOf(Path entry) {
         File file = entry.toAbsolutePath().toFile();
-        return file.isFile()
-                ? FOLDERS.computeIfAbsent(file + " " + file.lastModified() + " " + file.length(), key -> unpack(file))
-                : file.toPath();
+        return file.isFile() ? FOLDERS.computeIfAbsent(versionOf(entry), key -> unpack(file)) : file.toPath();
     }
 
     private static Path unpack(File file) {
