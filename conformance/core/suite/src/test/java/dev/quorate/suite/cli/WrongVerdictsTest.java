@@ -159,9 +159,9 @@ class WrongVerdictsTest {
         assertEquals(Status.FAILED, checkLog(specs, "Ceiling(line) = 5"));
     }
 
-    /** Without our correction of issue 1145, TLC loses the EXCEPT. */
+    /** TLC 1.7.3 loses the EXCEPT (its issue 1145). */
     @Test
-    void aLogIsCheckedWithTheCorrections(@TempDir Path specs) throws Exception {
+    void aLogIsCheckedWithoutTheBugsOfTlc(@TempDir Path specs) throws Exception {
         String condition = "LET Two(q) == SubSeq(q, 1, 2) IN Two([[k \\in 1..3 |-> line] EXCEPT ![1] = 7])[1] = 7";
         assertEquals(Status.OK, checkLog(specs, condition));
     }
