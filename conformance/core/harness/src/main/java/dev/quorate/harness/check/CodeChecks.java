@@ -151,9 +151,12 @@ public record CodeChecks(Checks checks, Traces traces) {
                 && (trace.loop().isPresent()
                         || trace.states().size() == result.trace().size());
         Trace found = traceOf(model, result);
-        boolean same = trace.states().equals(found.states()) && trace.loop().equals(found.loop())
+        boolean hasSameStates =
+                trace.states().equals(found.states()) && trace.loop().equals(found.loop());
+        Value firstEvent = result.trace().getFirst().get(Trace.EVENT);
+        boolean same = hasSameStates
                 ? Itf.print(trace).equals(Itf.print(found))
-                : isAlike && isBehaviour(trace, model, result.trace().getFirst().get(Trace.EVENT));
+                : (isAlike && isBehaviour(trace, model, firstEvent));
         return same
                 ? outcome
                 : outcome.with("the counterexample differs from " + committed
