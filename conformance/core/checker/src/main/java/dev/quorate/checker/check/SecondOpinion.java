@@ -53,8 +53,11 @@ record SecondOpinion(Model model, Search compiled, Search byTlc, boolean hasOneW
                     compiled.steps().map(accepts::test).orElse(true));
             return byTlc.with(theirs.withFindingsOf(ours));
         } else if (hasOneWorker && ours.loop().isEmpty() && theirs.loop().isEmpty()) {
-            // TLC looks for loops by the clock, so it may find one sooner or later.
-            require("the verdict", verdict(theirs), verdict(ours));
+            // TLC looks for loops by the clock, so it may find one sooner or later. Of a property, it may name only a
+            // part.
+            if (!violatesProperty(ours) || violatesProperty(theirs)) {
+                require("the verdict", verdict(theirs), verdict(ours));
+            }
             if (!theirs.trace().isEmpty()) {
                 require(
                         "states of the counterexample",
@@ -63,6 +66,12 @@ record SecondOpinion(Model model, Search compiled, Search byTlc, boolean hasOneW
             }
         }
         return compiled;
+    }
+
+    private boolean violatesProperty(TlcResult result) {
+        return result.property()
+                .filter(model.configuration().properties()::contains)
+                .isPresent();
     }
 
     private static boolean hasPassed(TlcResult result) {

@@ -37,11 +37,13 @@ class SavedFilesTest {
 
     @Tag("long")
     @Test
-    void soMayWhatTlcReads() {
+    void soMayALogAndWhatTlcReads() {
         box.write("specs/log.ndjson", MARK + "1\n2\n");
         box.model(
                 "EXTENDS Json  ASSUME ndJsonDeserialize(\"log.ndjson\") = <<1, 2>>  VARIABLE n  Init == n = 0  Next == n' = n",
                 MARK + "INIT Init NEXT Next");
+        box.check().assertEnds(0, "verified");
+        box.model("VARIABLE n  Init == n = 0  Next == n' = n", MARK + "INIT Init NEXT Next");
         box.check("--engine", "tlc").assertEnds(0, "verified");
     }
 

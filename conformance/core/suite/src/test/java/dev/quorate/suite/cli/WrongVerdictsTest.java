@@ -119,7 +119,7 @@ class WrongVerdictsTest {
     @CsvSource({
         "FieldChange, both, 1, violates Frozen",
         "Repeated, both, 0, verified",
-        "EnabledLet, both, 1, violates Inv",
+        "EnabledLet, both, 3, TLC verified",
         "FairMapping, both, 1, violates Refines",
         "AliasTypo, tlc, 2, INVARAINT",
         "ViewFair, tlc, 3, without VIEW",
