@@ -304,8 +304,8 @@ public final class TlcRun {
     }
 
     /**
-     * The classpath of this JVM, with the chosen version of TLC.  TLC takes the
-     * first class {@code TLCOverrides} that it finds, so that of a library comes before ours.
+     * The classpath of this JVM, with the chosen version of TLC. TLC takes the first class {@code TLCOverrides}
+     * that it finds, so that of a library comes before ours.
      */
     private String classpath(Path folder) throws IOException {
         // Surefire runs tests from a jar that refers to the classpath. This property has the real one.

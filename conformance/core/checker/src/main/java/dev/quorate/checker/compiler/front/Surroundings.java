@@ -7,6 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
@@ -14,7 +17,7 @@ import java.util.function.Supplier;
 /** What a spec can reach besides its states: the output, registers, random numbers, files, and the search's figures. */
 public final class Surroundings {
     /** Guards the JVM's properties, so that no check sees those of another. */
-    private static final Object SYSTEM = new Object();
+    private static final ReadWriteLock SYSTEM = new ReentrantReadWriteLock();
 
     private final Consumer<String> printer;
     private final Map<String, String> properties;
@@ -139,14 +142,12 @@ public final class Surroundings {
     }
 
     String property(String name, String otherwise) {
-        synchronized (SYSTEM) {
-            return properties.getOrDefault(name, System.getProperty(name, otherwise));
-        }
+        return holding(SYSTEM.readLock(), () -> properties.getOrDefault(name, System.getProperty(name, otherwise)));
     }
 
     /** Runs a user's Java code, which finds the properties of this check among those of the JVM. */
     <T> T withProperties(Supplier<T> code) {
-        synchronized (SYSTEM) {
+        return holding(properties.isEmpty() ? SYSTEM.readLock() : SYSTEM.writeLock(), () -> {
             Map<String, Optional<String>> before = new HashMap<>();
             properties.forEach((name, value) -> before.put(name, Optional.ofNullable(System.setProperty(name, value))));
             try {
@@ -155,6 +156,15 @@ public final class Surroundings {
                 before.forEach((name, old) -> old.ifPresentOrElse(
                         value -> System.setProperty(name, value), () -> System.clearProperty(name)));
             }
+        });
+    }
+
+    private static <T> T holding(Lock lock, Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
         }
     }
 
