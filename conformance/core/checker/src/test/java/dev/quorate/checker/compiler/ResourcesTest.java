@@ -29,6 +29,8 @@ class ResourcesTest {
             Repeats == Cardinality(Letters) < 6
             Returns == []<>(word = <<>>)
             Varies == []<>(Letters # Letter /\\ Len(word) = 6)
+            Grows == []<><<word \\in prefixes' /\\ Len(word') = 6>>_vars
+            Stammers == []<><<Len(word') = 6 /\\ Letters' = Letters>>_vars
             Renamings == Permutations(Letter)
             """;
 
@@ -42,7 +44,9 @@ class ResourcesTest {
         "INVARIANT Prefixes SYMMETRY Renamings, verified 279",
         "INVARIANT Prefixes Repeats, Repeats 7",
         "PROPERTY Returns, verified 55987",
-        "PROPERTY Varies, Varies loops"
+        "PROPERTY Varies, Varies loops",
+        "PROPERTY Grows, verified 55987",
+        "PROPERTY Stammers, Stammers loops"
     })
     void allWaysToSearchGiveOneResult(String checks, String answer) {
         String configuration = "SPECIFICATION Spec CONSTANT Letter = {a, b, c, d, e, f} " + checks;

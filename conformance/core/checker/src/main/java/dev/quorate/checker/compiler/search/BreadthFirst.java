@@ -1,5 +1,6 @@
 package dev.quorate.checker.compiler.search;
 
+import dev.quorate.checker.compiler.code.Machine;
 import dev.quorate.checker.compiler.code.Program;
 import dev.quorate.checker.compiler.front.Surroundings;
 import dev.quorate.checker.compiler.front.Translation;
@@ -59,7 +60,7 @@ final class BreadthFirst {
         surroundings = model.spec().surroundings();
         isSequential = model.isSequential();
         program = model.program(options.checksAll() ? Program.Mode.COMPILED : Program.Mode.TIERED);
-        graph = new Graph(model, group != null, memory.disk, memory.bytes());
+        graph = new Graph(model, group != null, memory.disk, memory.bytes(), this::makeRoomFor);
         selfCheck = new SelfCheck(model, program);
         cycles = new Cycles(model, graph, options);
         progress = new Progress(options.progress());
@@ -149,7 +150,7 @@ final class BreadthFirst {
             program.retryMemos();
         }
         if (!graph.keepsStates) {
-            graph.states.advanceTo(next, model.spec().values());
+            graph.states.dropBefore(next);
         }
         int count = (int) Math.min(endOfLevel - next, States.PAGE - next % States.PAGE);
         for (int i = 0; i < count && (options.checksAll() || (i == 0 && selfCheck.isDue())); i++) {
@@ -195,29 +196,37 @@ final class BreadthFirst {
         spare.push(block);
     }
 
-    /** Frees values, or puts the queue on disk, or else takes more memory. */
+    /** Frees values, or puts states on disk, or else takes more memory. */
     private void makeRoom() {
-        boolean isQueueTooLong = !graph.keepsStates && graph.states.bytesInMemory() > memory.bytes() / 8;
-        if (isQueueTooLong) {
-            graph.states.spill(model.spec().values());
+        if (graph.bytesInMemory() > memory.bytes() / 8) {
+            graph.spill(next);
         }
         if (!memory.isNearlyFull()) {
             return;
         }
-        if (!graph.keepsStates && memory.isWorthCollecting()) {
+        // If all states are kept, a collection alone frees little.
+        if (graph.keepsStates ? memory.isShort(0) : memory.isWorthCollecting()) {
             collect();
-            if (!memory.isRoomy() && memory.isShort(graph.states.bytesInMemory())) {
-                graph.states.spill(model.spec().values());
+            if (!memory.isRoomy() && memory.isShort(graph.bytesInMemory())) {
+                graph.spill(next);
                 collect();
             }
         }
         memory.grow();
     }
 
+    /** The same during a check of liveness. */
+    private void makeRoomFor(Machine machine) {
+        if (memory.isNearlyFull()) {
+            machine.reset();
+            makeRoom();
+        }
+    }
+
     private void collect() {
         workers.forEach(Worker::reset);
         memory.collect(move -> {
-            graph.states.moveValues(move);
+            graph.moveValues(move);
             surroundings.moveValues(move);
             if (observer != null) {
                 observer.moveValues(move);

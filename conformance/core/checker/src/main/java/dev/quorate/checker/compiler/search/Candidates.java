@@ -1,5 +1,6 @@
 package dev.quorate.checker.compiler.search;
 
+import java.nio.IntBuffer;
 import dev.quorate.checker.compiler.search.BlockEngine.Cause;
 import dev.quorate.checker.compiler.search.BlockEngine.Chunk;
 import dev.quorate.checker.compiler.search.BlockEngine.Ending;
@@ -130,7 +131,7 @@ final class Candidates {
         Reader(Values values, int width, byte[] states) {
             this.values = values;
             this.width = width;
-            rows = new Unpacker(values, numbersOf(states));
+            rows = new Unpacker(values, IntBuffer.wrap(numbersOf(states)));
         }
 
         private int get(int index, int column) {
@@ -158,9 +159,7 @@ final class Candidates {
         }
 
         int[] state(int index) {
-            int[] state = new int[width];
-            Arrays.setAll(state, variable -> get(index, STATE + variable));
-            return state;
+            return rows.get(index * (STATE + width) + STATE, width);
         }
 
         void forgetValues() {

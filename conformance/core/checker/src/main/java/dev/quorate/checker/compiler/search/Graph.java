@@ -1,11 +1,14 @@
 package dev.quorate.checker.compiler.search;
 
+import dev.quorate.checker.compiler.values.Hashes;
+import dev.quorate.checker.compiler.values.Values;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import dev.quorate.checker.compiler.code.Machine;
 import dev.quorate.checker.compiler.code.Variables;
 import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.compiler.liveness.StateGraph;
 import dev.quorate.checker.compiler.search.Block.Ending;
-import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrays;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a search has found. Of most states it keeps only the fingerprint and how they were reached, from which a path is
- * computed again. For liveness it keeps all states and steps.
+ * computed again. For liveness it keeps all states and steps, on disk if they need too much memory.
  */
 final class Graph implements StateGraph {
     final States states;
@@ -26,6 +29,7 @@ final class Graph implements StateGraph {
     /** Whether no state is dropped. */
     final boolean keepsStates;
 
+    private final Consumer<Machine> makeRoom;
     private final boolean keepsEdges;
     private final int width;
 
@@ -38,10 +42,16 @@ final class Graph implements StateGraph {
     /** The first state of each level, from level 1 on. */
     private final LongArrayList levels = LongArrayList.of(0);
 
-    /** Under a VIEW or a SYMMETRY: the successors that differ from the states that stand for them, and their steps. */
+    /** Under a VIEW or a SYMMETRY: the successors that differ from the states that stand for them. */
     private final States actual;
 
-    private final Int2IntOpenHashMap actualByStep = new Int2IntOpenHashMap();
+    /** Then for each step, the number of its successor among these, or -1. */
+    private final Ints actualByStep;
+
+    /** Then for each state, the two halves of a hash of all its variables. */
+    private final Ints wholeHashes;
+
+    private final Values values;
     private final boolean mayMerge;
     private boolean hasMerged;
     private long generated;
@@ -55,14 +65,23 @@ final class Graph implements StateGraph {
 
     private @Nullable Ending ending;
 
-    /** @param bytes the memory of the whole search */
-    Graph(Translation model, boolean hasSymmetry, Disk disk, long bytes) {
+    /**
+     * An empty graph.
+     *
+     * @param bytes the memory of the whole search
+     * @param makeRoom is called before a state is loaded into a machine, because that may make values
+     */
+    Graph(Translation model, boolean hasSymmetry, Disk disk, long bytes, Consumer<Machine> makeRoom) {
+        this.makeRoom = makeRoom;
         width = model.spec().variables().size();
         keepsEdges = !model.liveness().isEmpty();
         keepsStates = keepsEdges || model.isSequential();
         mayMerge = hasSymmetry || model.shown().length < width;
-        states = new States(width, disk);
-        actual = new States(width, disk);
+        values = model.spec().values();
+        states = new States(width, values, disk);
+        actual = new States(width, values, disk);
+        actualByStep = new Ints(disk, bytes / 32);
+        wholeHashes = new Ints(disk, bytes / 32);
         seen = new Fingerprints(disk, bytes / 3, keepsEdges);
         trail = new Ints(disk, bytes / 16);
         firstSteps = new Ints(disk, bytes / 16);
@@ -129,15 +148,7 @@ final class Graph implements StateGraph {
     }
 
     private void addStep(long parent, int known, int[] candidates, int start) {
-        boolean differs = mayMerge
-                && known != Fingerprints.ABSENT
-                && !Arrays.equals(
-                        candidates,
-                        start,
-                        start + width,
-                        states.page(known),
-                        states.offset(known),
-                        states.offset(known) + width);
+        boolean differs = mayMerge && differs(known, candidates, start);
         hasMerged |= differs;
         if (parent < 0 || (known == parent && !differs)) {
             return;
@@ -145,11 +156,42 @@ final class Graph implements StateGraph {
         while (firstSteps.size() <= parent) {
             firstSteps.add(Math.toIntExact(targets.size()));
         }
+        if (mayMerge) {
+            actualByStep.add(differs ? (int) actual.size() : -1);
+        }
         if (differs) {
-            actualByStep.put((int) targets.size(), (int) actual.size());
             actual.add(candidates, start);
         }
         targets.add(known == Fingerprints.ABSENT ? (int) states.size() : known);
+    }
+
+    private boolean differs(int known, int[] candidates, int start) {
+        long hash = 0;
+        for (int i = 0; i < width; i++) {
+            hash += Hashes.at(i, values.hash(candidates[start + i]));
+        }
+        if (known == Fingerprints.ABSENT) {
+            wholeHashes.add((int) hash);
+            wholeHashes.add((int) (hash >>> 32));
+            return false;
+        }
+        return wholeHashes.get(2L * known) != (int) hash || wholeHashes.get(2L * known + 1) != (int) (hash >>> 32);
+    }
+
+    long bytesInMemory() {
+        return states.bytesInMemory() + actual.bytesInMemory();
+    }
+
+    /** Puts the states on disk, but those that are expanded next. */
+    void spill(long next) {
+        states.spill(next);
+        actual.spill(actual.size());
+    }
+
+    /** Replaces the values in memory, for a collection of the heap. */
+    void moveValues(IntUnaryOperator move) {
+        states.moveValues(move);
+        actual.moveValues(move);
     }
 
     /** The states from an initial one to this one; none for a negative number. */
@@ -201,7 +243,8 @@ final class Graph implements StateGraph {
     @Override
     public void loadState(Machine machine, int state) {
         loaded = state;
-        machine.setState(states.page(state), states.offset(state), levelOf(state));
+        makeRoom.accept(machine);
+        machine.setState(states.get(state), 0, levelOf(state));
     }
 
     /** Ends a check of liveness. */
@@ -235,9 +278,8 @@ final class Graph implements StateGraph {
 
     @Override
     public void loadStep(Machine machine, int state, int step) {
-        boolean differs = hasMerged && actualByStep.containsKey(step);
-        States among = differs ? actual : states;
-        int number = differs ? actualByStep.get(step) : step == STUTTER ? state : target(step);
-        machine.setNext(among.page(number), among.offset(number), Variables.ALL);
+        int other = hasMerged && step != STUTTER ? actualByStep.get(step) : -1;
+        int[] next = other >= 0 ? actual.get(other) : states.get(step == STUTTER ? state : target(step));
+        machine.setNext(next, 0, Variables.ALL);
     }
 }

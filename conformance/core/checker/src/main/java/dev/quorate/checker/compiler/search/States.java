@@ -3,35 +3,44 @@ package dev.quorate.checker.compiler.search;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import dev.quorate.checker.compiler.values.Packer;
+import dev.quorate.checker.compiler.values.Unpacker;
 import dev.quorate.checker.compiler.values.Values;
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteOrder;
+import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/**
- * States in the order in which they were found, in pages. As the queue of a search, it drops the pages that are done,
- * and can put waiting ones on disk, together with their values.
- */
+/** States in the order in which they were found, in pages. A page can go to disk, together with its values. */
 final class States {
     static final int PAGE = 1 << 13;
     private static final int[] GONE = {};
 
     private final int width;
+    private final Values values;
     private final Disk disk;
     private final List<int[]> pages = new ArrayList<>();
     private final Map<Integer, Stored> stored = new HashMap<>();
+    private int pagesInMemory;
     private int firstPage;
     private long size;
 
-    /** A packed page. The last one of a file frees it. */
-    private record Stored(Disk.Area file, long start, int length, boolean isLast) {}
+    /** The file that is being filled, and how much of it is. */
+    private Disk.@Nullable Area file;
 
-    States(int width, Disk disk) {
+    private long filled;
+
+    /** A packed page. */
+    private record Stored(Disk.Area file, IntBuffer packed) {}
+
+    States(int width, Values values, Disk disk) {
         this.width = width;
+        this.values = values;
         this.disk = disk;
     }
 
@@ -47,6 +56,7 @@ final class States {
         int offset = offset(size);
         if (size % PAGE == 0) {
             pages.add(new int[(pages.isEmpty() ? 16 : PAGE) * width]);
+            pagesInMemory++;
         } else if (offset == pages.getLast().length) {
             pages.set(pages.size() - 1, Arrays.copyOf(pages.getLast(), 2 * offset));
         }
@@ -54,9 +64,14 @@ final class States {
         size++;
     }
 
-    /** The page of a state, which must be in memory. */
+    /** The page of a state. It is brought into memory. */
     int[] page(long state) {
-        return pages.get((int) (state / PAGE));
+        int page = (int) (state / PAGE);
+        if (!isInMemory(page)) {
+            pages.set(page, unpacker(page).get(0, PAGE * width));
+            pagesInMemory++;
+        }
+        return pages.get(page);
     }
 
     /** Where a state begins in its page. */
@@ -64,55 +79,65 @@ final class States {
         return (int) (state % PAGE) * width;
     }
 
+    /** One state. The rest of its page stays where it is. */
     int[] get(long state) {
-        return Arrays.copyOfRange(page(state), offset(state), offset(state) + width);
+        int page = (int) (state / PAGE);
+        return isInMemory(page)
+                ? Arrays.copyOfRange(pages.get(page), offset(state), offset(state) + width)
+                : unpacker(page).get(offset(state), width);
     }
 
-    /** Drops the pages before that of a state, and brings that one into memory. */
-    void advanceTo(long state, Values values) {
-        while (firstPage < state / PAGE) {
-            pages.set(firstPage++, GONE);
-        }
-        Stored page = stored.remove(firstPage);
-        if (page != null) {
-            int[] packed = new int[page.length];
-            MemorySegment.copy(page.file.memory(), JAVA_INT, page.start, packed, 0, packed.length);
-            pages.set(firstPage, Packer.unpack(values, packed));
-            if (page.isLast) {
+    @SuppressWarnings("ReferenceEquality") // The page of a spec without variables is empty, too.
+    private boolean isInMemory(int page) {
+        return pages.get(page) != GONE;
+    }
+
+    private Unpacker unpacker(int page) {
+        return new Unpacker(values, stored.get(page).packed);
+    }
+
+    /** Drops the pages before that of a state. */
+    void dropBefore(long state) {
+        for (; firstPage < state / PAGE; firstPage++) {
+            takeFromMemory(firstPage);
+            Stored page = stored.remove(firstPage);
+            if (page != null && stored.values().stream().noneMatch(other -> other.file.equals(page.file))) {
+                file = page.file.equals(file) ? null : file;
                 disk.free(page.file);
             }
         }
     }
 
-    long bytesInMemory() {
-        return (long) (pages.size() - firstPage - stored.size()) * PAGE * width * Integer.BYTES;
+    private void takeFromMemory(int page) {
+        pagesInMemory -= isInMemory(page) ? 1 : 0;
+        pages.set(page, GONE);
     }
 
-    /** Puts all pages on disk but the first and the last. */
-    void spill(Values values) {
-        Stored last = null;
-        int lastPage = 0;
-        for (int page = firstPage + 1; page < pages.size() - 1; page++) {
-            if (stored.containsKey(page)) {
-                continue;
+    long bytesInMemory() {
+        return (long) pagesInMemory * PAGE * width * Integer.BYTES;
+    }
+
+    /** Puts all pages on disk, but the last and that of a state which is about to be used. */
+    void spill(long next) {
+        for (int page = firstPage; page < pages.size() - 1; page++) {
+            if (page != next / PAGE) {
+                stored.computeIfAbsent(page, each -> store(Packer.pack(values, pages.get(each), PAGE * width)));
+                takeFromMemory(page);
             }
-            int[] packed = Packer.pack(values, pages.set(page, GONE), PAGE * width);
-            long bytes = (long) packed.length * Integer.BYTES;
-            long start = last == null ? 0 : last.start + (long) last.length * Integer.BYTES;
-            Disk.Area file;
-            if (last == null || start + bytes > last.file.memory().byteSize()) {
-                // A file takes room only where it is written.
-                file = disk.allocate(16 * bytes + (16 << 20));
-                start = 0;
-            } else {
-                file = last.file;
-                stored.put(lastPage, new Stored(file, last.start, last.length, false));
-            }
-            MemorySegment.copy(packed, 0, file.memory(), JAVA_INT, start, packed.length);
-            last = new Stored(file, start, packed.length, true);
-            lastPage = page;
-            stored.put(page, last);
         }
+    }
+
+    private Stored store(int[] packed) {
+        long bytes = (long) packed.length * Integer.BYTES;
+        if (file == null || filled + bytes > file.memory().byteSize()) {
+            // A file takes room only where it is written.
+            file = disk.allocate(16 * bytes + (16 << 20));
+            filled = 0;
+        }
+        MemorySegment part = file.memory().asSlice(filled, bytes);
+        MemorySegment.copy(packed, 0, part, JAVA_INT, 0, packed.length);
+        filled += bytes;
+        return new Stored(file, part.asByteBuffer().order(ByteOrder.nativeOrder()).asIntBuffer());
     }
 
     /** Replaces the values in memory, for a collection of the heap. */

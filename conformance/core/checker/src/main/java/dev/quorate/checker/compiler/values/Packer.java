@@ -1,5 +1,6 @@
 package dev.quorate.checker.compiler.values;
 
+import java.nio.IntBuffer;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
@@ -7,8 +8,8 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * Writes settled values in a form that needs no heap, for a disk or another machine. Each different value is written
- * once, after its parts: its kind, its size, and its parts. A part that is no small number is twice the value's
- * position, counted from 1. The values themselves follow in the same form, and then their number.
+ * once, after its parts: its kind, its size, and its parts. A part that is no small number is twice the position
+ * where that value begins, counted from 1. The values themselves follow in the same form, and then their number.
  */
 public final class Packer {
     private final Values values;
@@ -31,10 +32,7 @@ public final class Packer {
 
     /** The values that were packed, in a heap of the same spec. */
     public static int[] unpack(Values values, int[] packed) {
-        Unpacker unpacker = new Unpacker(values, packed);
-        int[] all = new int[packed[packed.length - 1]];
-        Arrays.setAll(all, unpacker::get);
-        return all;
+        return new Unpacker(values, IntBuffer.wrap(packed)).get(0, packed[packed.length - 1]);
     }
 
     public void add(int value) {
@@ -72,10 +70,10 @@ public final class Packer {
         Kind kind = values.kind(value);
         int[] parts = new int[values.size(value)];
         Arrays.setAll(parts, i -> kind.hasValues() ? reference(values.part(value, i)) : values.part(value, i));
+        int reference = 2 * (packed.size() + 1);
         packed.add(kind.ordinal());
         packed.add(parts.length);
         packed.addElements(packed.size(), parts);
-        int reference = 2 * (references.size() + 1);
         references.put(value, reference);
         return reference;
     }

@@ -1,56 +1,55 @@
 package dev.quorate.checker.compiler.values;
 
-import it.unimi.dsi.fastutil.ints.IntArrayList;
+import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 
-/** Reads what a {@link Packer} has written, into a heap of the same spec. It makes only the values that are asked for. */
+/** Reads what a {@link Packer} has written, into a heap of the same spec. It reads only the values that are asked for. */
 public final class Unpacker {
     private final Values values;
-    private final int[] packed;
+    private final IntBuffer packed;
     private final int firstRoot;
 
-    /** Where each different value begins. */
-    private final IntArrayList starts = new IntArrayList();
+    /** The values that it has made, by their references. */
+    private final Int2IntOpenHashMap made = new Int2IntOpenHashMap();
 
-    /** Each different value; 0 until it is made. */
-    private final int[] made;
-
-    public Unpacker(Values values, int[] packed) {
+    public Unpacker(Values values, IntBuffer packed) {
         this.values = values;
         this.packed = packed;
-        firstRoot = packed.length - 1 - packed[packed.length - 1];
-        for (int at = 0; at < firstRoot; at += 2 + packed[at + 1]) {
-            starts.add(at);
-        }
-        made = new int[starts.size()];
+        firstRoot = packed.limit() - 1 - packed.get(packed.limit() - 1);
     }
 
     /** The value that was added after this many others. */
     public int get(int index) {
-        return resolved(packed[firstRoot + index]);
+        return resolved(packed.get(firstRoot + index));
+    }
+
+    /** Some values in a row. */
+    public int[] get(int first, int count) {
+        int[] all = new int[count];
+        Arrays.setAll(all, i -> get(first + i));
+        return all;
     }
 
     /** Must be called after a collection of the heap. */
     public void forgetValues() {
-        Arrays.fill(made, 0);
+        made.clear();
     }
 
     private int resolved(int reference) {
-        if (Values.isSmall(reference)) {
-            return reference;
+        int value = Values.isSmall(reference) ? reference : made.get(reference);
+        if (value == 0) {
+            value = make(reference / 2 - 1);
+            made.put(reference, value);
         }
-        int index = reference / 2 - 1;
-        if (made[index] == 0) {
-            made[index] = make(starts.getInt(index));
-        }
-        return made[index];
+        return value;
     }
 
     private int make(int at) {
-        Kind kind = Kind.ALL[packed[at]];
+        Kind kind = Kind.ALL[packed.get(at)];
         int start = values.height();
-        for (int i = 0; i < packed[at + 1]; i++) {
-            int part = packed[at + 2 + i];
+        for (int i = 0, size = packed.get(at + 1); i < size; i++) {
+            int part = packed.get(at + 2 + i);
             values.push(kind.hasValues() ? resolved(part) : part);
         }
         return values.make(kind, start);
