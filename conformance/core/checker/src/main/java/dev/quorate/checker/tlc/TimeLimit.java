@@ -77,8 +77,10 @@ public final class TimeLimit {
         try {
             return Optional.of(task.get(GRACE.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
+            // An outer limit often ends at the same moment.
+            Optional<T> result = interrupt(thread, task);
             Thread.currentThread().interrupt();
-            return Optional.empty();
+            return result;
         } catch (ExecutionException | TimeoutException e) {
             // Interrupted work may fail in any way.
             return Optional.empty();
