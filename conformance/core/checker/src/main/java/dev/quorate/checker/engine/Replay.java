@@ -80,7 +80,7 @@ public final class Replay {
     /** Evaluates the only term of a frame in a state. */
     private IntSupplier in(int index, Frame frame) {
         return () -> {
-            open.spec.surroundings().watch(() -> new Surroundings.Figures(0, 0, 0, 0), () -> upTo(index));
+            open.spec.surroundings().watch(() -> Surroundings.Figures.NONE, () -> upTo(index));
             frame.setState(states.get(index), index + 1);
             frame.setNext(after(index));
             return frame.run(0);

@@ -317,15 +317,6 @@ public final class FolderChecks {
                     .ifPresent(file -> used.add("settings " + relative(file)));
             ModuleFiles files = new ModuleFiles(model.module(), checksOf(model).library());
             files.overrides().forEach(entry -> used.add("Java overrides from " + relative(entry)));
-            if (checksOf(model).usesBundledTlc()) {
-                files.communityCode()
-                        .forEach(entry ->
-                                used.add("without the Java code in " + relative(entry) + " (it needs --tla2tools)"));
-                if (files.communityCode().isEmpty()
-                        && !files.communityOperators().isEmpty()) {
-                    used.add("the CommunityModules as if they were compiled");
-                }
-            }
             facts.put("used", String.join(", ", used));
         }
         if (outcome.status() == Status.FAILED && outcome.result().hasStates()) {

@@ -87,7 +87,7 @@ public final class ParserMessages {
                 errors.add(where + ": Parse Error:" + text + advice(text.toString()));
             } else if (character.matches()) {
                 errors.add(
-                        "%s:%s: TLC cannot read the character U+%s here. TLC 1.8 reads more of Unicode; --tla2tools selects it"
+                        "%s:%s: TLC cannot read the character U+%s here. Write it in ASCII; an invisible one may be a pasted space"
                                 .formatted(
                                         file,
                                         character.group(1),

@@ -18,6 +18,10 @@ final class Answers {
 
     /** Checks a module M with this text, in a folder that it may overwrite. */
     static TlcResult check(Path folder, String text, String configuration, Options options) {
+        return checker(folder, text, configuration).with(options).check();
+    }
+
+    static ModelChecker checker(Path folder, String text, String configuration) {
         try {
             Path module = Files.writeString(folder.resolve("M.tla"), """
                     ---- MODULE M ----
@@ -28,9 +32,7 @@ final class Answers {
             Path file = Files.writeString(
                     folder.resolve("M.cfg"),
                     configuration + (configuration.contains("CHECK_DEADLOCK") ? "" : " CHECK_DEADLOCK FALSE"));
-            return new ModelChecker(ModelFile.readPlain(file, "m", module, Expectation.VERIFIED), List.of())
-                    .with(options)
-                    .check();
+            return new ModelChecker(ModelFile.readPlain(file, "m", module, Expectation.VERIFIED), List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.compiler.search.Options;
+import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The compiler gives the recorded answers of TLC 1.8, with the interpreter and with bytecode. */
 class SemanticsTest {
@@ -79,6 +83,46 @@ class SemanticsTest {
                 """);
         assertSays(".*write SUBSET \\(a..b\\).*", "ASSUME {1} \\in SUBSET 1..3");
         assertSays("(?s)M.tla.*Write parentheses.*", "ASSUME {} \\in SUBSET {1} \\X {2}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            INIT Init NEXT Next CONSTANT C = 1..3;        Define any other value in the spec
+            INIT Init NEXT Next CONSTANT C <- {1, 2};     Define any other value in the spec
+            INIT Init NEXT Next CONSTANT C = [a |-> 1];   Define any other value in the spec
+            INIT Init NEXT Spec CONSTANT C = 1;           write SPECIFICATION
+            SPECIFICATION Both CONSTANT C = 1;            combine their actions into one
+            INIT Init NEXT Early CONSTANT C = 1;          x' is read before it has a value
+            INIT Unknown NEXT Next CONSTANT C = 1;        x is read before it has a value
+            """)
+    void aCommonMistakeComesWithItsCause(String configuration, String cause) {
+        String message =
+                Answers.check(folder, """
+                CONSTANT C
+                VARIABLE x
+                Init == x = 0
+                Unknown == x > 0 /\\ x = 1
+                Next == x' = C
+                Early == x' > 0 /\\ x' = 1
+                Spec == Init /\\ [][Next]_x
+                Both == Spec /\\ [][x' > x]_x
+                """, configuration, Options.DEFAULT).message();
+        assertTrue(message.contains(cause), message);
+    }
+
+    @Test
+    void aSpecCanAskAboutItsSimulation() {
+        ModelChecker search = Answers.checker(folder, """
+                VARIABLE x
+                Init == x = 0
+                Next == x' = x + 1
+                Asked == LET config == TLCGet("config") IN
+                         <<config.mode, config.seed, config.traces, config.depth>> = <<"simulate", "5", 7, 3>>
+                Done == TLCGet("stats").traces = 7
+                """, "INIT Init NEXT Next INVARIANT Asked POSTCONDITION Done");
+        TlcOptions walks = TlcOptions.DEFAULT.simulating(new TlcOptions.Simulation(5, 7, 3));
+        TlcResult result = new ModelChecker(search.model(), List.of(), walks, Options.DEFAULT, _ -> {}).check();
+        assertEquals("tested", Answers.of(result), result.message());
     }
 
     private void assertSays(String pattern, String text) {

@@ -49,7 +49,7 @@ class ParserMessagesTest {
     @Test
     void aCharacterThatTlcCannotReadComesWithAHint() {
         assertShown(
-                "Clock.tla:7: TLC cannot read the character U+231A here. TLC 1.8 reads more of Unicode; --tla2tools selects it",
+                "Clock.tla:7: TLC cannot read the character U+231A here. Write it in ASCII; an invisible one may be a pasted space",
                 "Parsing file /specs/Clock.tla\nLexical error at line 7, column 8.  Encountered: \"\\u231a\" (8986), after");
     }
 

@@ -150,7 +150,9 @@ final class TraceWriter {
         if (found.loop().isPresent()
                 && found.header().refusedAt().isEmpty()
                 && Replay.of(old, file.toString()).isAsExpected(old)) {
-            console.line("%s is kept: it has a step that the code refuses, which the new loop leaves out", file);
+            console.line(
+                    "%s is kept: it has a step that the code refuses, which the new loop leaves out. If `check` rejects it, delete it, and write it again",
+                    file);
             return Status.OK;
         }
         console.line(

@@ -186,9 +186,11 @@ public final class Machine {
 
     /** The failure for reading an empty slot. */
     Failure missing(Slot slot) {
+        boolean isInitial = slot.index >= 0 && frame[size] == Values.small(0);
+        String prime = slot.kind == Slot.Kind.OPEN && !isInitial ? "'" : "";
         return slot.kind == Slot.Kind.ARGUMENT && deferred != null
                 ? deferred
-                : Failure.error(slot.name + " is read before it has a value");
+                : Failure.error(slot.name + prime + " is read before it has a value");
     }
 
     Failure noChoice(int set) {

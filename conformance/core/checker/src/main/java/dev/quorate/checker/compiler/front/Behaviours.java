@@ -4,7 +4,6 @@ import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.front.Meaning.Form;
 import dev.quorate.checker.compiler.syntax.Configuration;
 import dev.quorate.checker.compiler.syntax.Place;
-import dev.quorate.checker.compiler.values.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +45,8 @@ public final class Behaviours {
                 && spec.translator.unfolder.unfold(always.argument(0), spec.step) instanceof Form square
                 && square.name.equals("$SquareAct")) {
             if (hasNext()) {
-                throw Failure.unsupported("a spec with more than one conjunct [][A]_v")
-                        .at(always.place);
+                throw spec.configuration.error(
+                        "the SPECIFICATION has two conjuncts [][A]_v; as for TLC, combine their actions into one");
             }
             next.add(spec.actions.of(square.argument(0)));
         } else if (formulas.isTemporal(conjunct)) {

@@ -1,6 +1,7 @@
 package dev.quorate.checker.compiler.front;
 
 import dev.quorate.checker.compiler.values.Values;
+import dev.quorate.checker.tlc.TlcOptions;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -25,17 +26,23 @@ public final class Surroundings {
     private final Long2IntOpenHashMap registers = new Long2IntOpenHashMap();
     private final long start = System.nanoTime();
     private SplittableRandom random;
-    private Supplier<Figures> figures = () -> new Figures(0, 0, 0, 0);
+    private Supplier<Figures> figures = () -> Figures.NONE;
     private Supplier<int[]> trace = () -> new int[0];
-    private boolean isSimulation;
+    private Optional<TlcOptions.Simulation> simulation = Optional.empty();
     private boolean checksDeadlock = true;
     private boolean isMuted;
     private boolean wasRandom;
     private boolean isExiting;
     private boolean hasReadMachine;
 
-    /** How far a search has come. */
-    public record Figures(long generated, long distinct, long queue, int diameter) {}
+    /**
+     * How far a search has come.
+     *
+     * @param traces the behaviours that a simulation has begun
+     */
+    public record Figures(long generated, long distinct, long queue, int diameter, long traces) {
+        public static final Figures NONE = new Figures(0, 0, 0, 0, 0);
+    }
 
     /**
      * The surroundings before a search.
@@ -50,8 +57,8 @@ public final class Surroundings {
         random = new SplittableRandom(seed);
     }
 
-    public void setSimulation() {
-        isSimulation = true;
+    public void setSimulation(TlcOptions.Simulation walks) {
+        simulation = Optional.of(walks);
     }
 
     /**
@@ -112,8 +119,8 @@ public final class Surroundings {
         return isMuted;
     }
 
-    boolean isSimulation() {
-        return isSimulation;
+    Optional<TlcOptions.Simulation> simulation() {
+        return simulation;
     }
 
     boolean checksDeadlock() {

@@ -156,13 +156,10 @@ final class TlcOperators {
                 for (String each : List.of("generated", "distinct", "queue", "diameter", "duration")) {
                     fields.put(each, figure(surroundings, each));
                 }
+                surroundings.simulation().ifPresent(_ -> fields.put("traces", Value.of(figures.traces())));
                 yield Value.record(fields);
             }
-            case "config" ->
-                Value.record(Map.of(
-                        "mode", Value.of(surroundings.isSimulation() ? "simulate" : "bfs"),
-                        "worker", Value.of(1),
-                        "deadlock", Value.of(surroundings.checksDeadlock())));
+            case "config" -> settings(surroundings);
             // TLC composes actions only with this property. Here it is always on.
             case "-Dtlc2.tool.impl.Tool.cdot" -> Value.of("true");
             default -> {
@@ -173,6 +170,19 @@ final class TlcOperators {
                 yield Value.of(surroundings.property(name.substring(2), name));
             }
         };
+    }
+
+    private static Value settings(Surroundings surroundings) {
+        Map<String, Value> fields = new HashMap<>(Map.of(
+                "mode", Value.of("bfs"), "worker", Value.of(1), "deadlock", Value.of(surroundings.checksDeadlock())));
+        surroundings
+                .simulation()
+                .ifPresent(walks -> fields.putAll(Map.of(
+                        "mode", Value.of("simulate"),
+                        "depth", Value.of(walks.depth()),
+                        "traces", Value.of(walks.behaviours()),
+                        "seed", Value.of(Long.toString(walks.seed())))));
+        return Value.record(fields);
     }
 
     private static int set(Surroundings surroundings, Values values, int key, int value) {

@@ -85,6 +85,9 @@ public final class Translation {
         coverage = new Coverage(behaviours.next());
         roots.put(Root.INIT, spec.successors(behaviours.init()));
         roots.put(Root.NEXT, Generator.forStates(translator, coverage).generate(behaviours.next(), Term.EMIT));
+        if (reads(Slot.TEMPORAL)) {
+            throw configuration.error("INIT or NEXT names a temporal formula; write SPECIFICATION in place of both");
+        }
 
         List<Term> constraints = new ArrayList<>();
         configuration.all("CONSTRAINT").forEach(name -> constraints.add(predicate(named(name))));

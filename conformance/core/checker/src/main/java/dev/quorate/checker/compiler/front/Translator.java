@@ -20,10 +20,12 @@ import dev.quorate.checker.compiler.values.Numbers;
 import dev.quorate.checker.compiler.values.Trees;
 import dev.quorate.checker.compiler.values.Values;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +34,19 @@ import java.util.function.Supplier;
  */
 final class Translator {
     private static final int DEEPEST = 5000;
+
+    /** These leave a described set as it is. */
+    private static final Set<Primitive> LAZY = EnumSet.of(
+            Primitive.SUBSETS,
+            Primitive.SEQUENCES,
+            Primitive.FUNCTIONS,
+            Primitive.PRODUCT,
+            Primitive.TABLE,
+            Primitive.UNION,
+            Primitive.WITH,
+            Primitive.WITHOUT,
+            Primitive.DIFFERENCE,
+            Primitive.INTERSECTION);
 
     final Values values;
     final Variables variables;
@@ -153,11 +168,12 @@ final class Translator {
                 : changed;
     }
 
-    /** Computes it at once if the operands are constants. */
+    /** Computes it at once if the operands are constants, unless that may list a set which the search never needs. */
     Term primitive(Primitive primitive, Place place, Term... operands) {
         int[] constants = new int[operands.length];
         for (int i = 0; i < operands.length; i++) {
-            if (!operands[i].isConstant()) {
+            if (!operands[i].isConstant()
+                    || (!LAZY.contains(primitive) && values.hasDescription(operands[i].value()))) {
                 return Term.primitive(primitive, place, operands);
             }
             constants[i] = operands[i].value();

@@ -69,7 +69,8 @@ final class BreadthFirst {
     }
 
     private Surroundings.Figures figures() {
-        return new Surroundings.Figures(graph.generated(), graph.states.size(), graph.queueBehind(next), graph.depth());
+        return new Surroundings.Figures(
+                graph.generated(), graph.states.size(), graph.queueBehind(next), graph.depth(), 0);
     }
 
     private int[] path() {

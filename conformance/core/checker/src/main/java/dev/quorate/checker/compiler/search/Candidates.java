@@ -1,6 +1,5 @@
 package dev.quorate.checker.compiler.search;
 
-import java.nio.IntBuffer;
 import dev.quorate.checker.compiler.search.BlockEngine.Cause;
 import dev.quorate.checker.compiler.search.BlockEngine.Chunk;
 import dev.quorate.checker.compiler.search.BlockEngine.Ending;
@@ -11,6 +10,7 @@ import dev.quorate.checker.compiler.values.Values;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;

@@ -1,20 +1,20 @@
 package dev.quorate.checker.compiler.search;
 
-import dev.quorate.checker.compiler.values.Hashes;
-import dev.quorate.checker.compiler.values.Values;
-import java.util.function.Consumer;
-import java.util.function.IntUnaryOperator;
 import dev.quorate.checker.compiler.code.Machine;
 import dev.quorate.checker.compiler.code.Variables;
 import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.compiler.liveness.StateGraph;
 import dev.quorate.checker.compiler.search.Block.Ending;
+import dev.quorate.checker.compiler.values.Hashes;
+import dev.quorate.checker.compiler.values.Values;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

@@ -88,7 +88,7 @@ final class Run {
                 tlc.properties(),
                 tlc.simulation().map(TlcOptions.Simulation::seed).orElse(0L),
                 job.printer());
-        tlc.simulation().ifPresent(_ -> surroundings.setSimulation());
+        tlc.simulation().ifPresent(surroundings::setSimulation);
         Spec spec = source.spec(surroundings, Map.of());
         spec.modules().warnings().forEach(this::warn);
         if (tlc.properties().containsKey("tlc2.tool.queue.IStateQueue")) {

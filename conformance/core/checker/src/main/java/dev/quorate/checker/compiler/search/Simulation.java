@@ -49,6 +49,7 @@ final class Simulation {
     private boolean isChecking;
     private long generated;
     private long taken;
+    private long begun;
 
     /** A root of the program, with a value for each of its slots. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -79,7 +80,7 @@ final class Simulation {
         model.spec()
                 .surroundings()
                 .watch(
-                        () -> new Surroundings.Figures(generated, generated, 0, behaviour.size()),
+                        () -> new Surroundings.Figures(generated, generated, 0, behaviour.size(), begun),
                         () -> behaviour.stream().flatMapToInt(IntStream::of).toArray());
     }
 
@@ -118,7 +119,8 @@ final class Simulation {
             steps.setState(new int[model.spec().variables().size()], 0, 0);
             steps.generate(listener);
             initial.addAll(successors);
-            for (int i = 0; i < walks.behaviours() && hasInitialStates() && goesOn(); i++) {
+            while (begun < walks.behaviours() && hasInitialStates() && goesOn()) {
+                begun++;
                 behaviour.clear();
                 behaviour.add(initial.get(random.nextInt(initial.size())).clone());
                 while (behaviour.size() <= walks.depth() && goesOn() && step()) {

@@ -137,7 +137,8 @@ final class States {
         MemorySegment part = file.memory().asSlice(filled, bytes);
         MemorySegment.copy(packed, 0, part, JAVA_INT, 0, packed.length);
         filled += bytes;
-        return new Stored(file, part.asByteBuffer().order(ByteOrder.nativeOrder()).asIntBuffer());
+        return new Stored(
+                file, part.asByteBuffer().order(ByteOrder.nativeOrder()).asIntBuffer());
     }
 
     /** Replaces the values in memory, for a collection of the heap. */

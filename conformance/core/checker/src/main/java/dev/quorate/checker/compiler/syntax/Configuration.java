@@ -19,10 +19,15 @@ public final class Configuration {
     private static final Set<String> SINGLE =
             Set.of("INIT", "NEXT", "SPECIFICATION", "SYMMETRY", "VIEW", "ALIAS", "CHECK_DEADLOCK");
 
+    private static final Pattern OPERATOR = Pattern.compile("\\\\\\w+|[-+*/^<>|&%$#@:?~.]+");
     private static final Pattern TOKEN =
-            Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|<-|-\\d+|\\\\\\w+|[-+*/^<>|&%$#@:?~]+|[=(){}\\[\\],!]");
+            Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|<-|-\\d+|" + OPERATOR + "|[=(){}\\[\\],!]");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
     private static final Pattern NAME = Pattern.compile("\\w+");
+
+    private static final String FOR_CONSTANTS =
+            ". After = comes a number, a string, a model value, or a set of these in"
+                    + " braces. Define any other value in the spec, and write its name after <-";
 
     private final Path file;
     private final String text;
@@ -33,6 +38,9 @@ public final class Configuration {
 
     /** The current token, which is empty at the end, and where it begins and ends. */
     private String token = "";
+
+    /** What a message adds in the current section. */
+    private String advice = "";
 
     private int start;
     private int end;
@@ -101,6 +109,7 @@ public final class Configuration {
         } else if (SINGLE.contains(keyword) && sections.containsKey(keyword)) {
             throw errorHere("the keyword " + keyword + " appears twice");
         }
+        advice = keyword.equals("CONSTANT") ? FOR_CONSTANTS : "";
         advance();
         List<String> section = sections.computeIfAbsent(keyword, _ -> new ArrayList<>());
         if (keyword.equals("CHECK_DEADLOCK") && !token.equals("TRUE") && !token.equals("FALSE")) {
@@ -165,8 +174,7 @@ public final class Configuration {
             advance();
             return Value.of(names.getLast());
         } else if (!NAME.matcher(token).matches() || isKeyword()) {
-            throw expected(
-                    "a number, a string, a model value or a set. Define any other value in the spec, and use <-");
+            throw expected("a value");
         }
         names.add(token);
         return Value.model(advance());
@@ -183,7 +191,7 @@ public final class Configuration {
 
     /** A name or an operator such as {@code ++}. */
     private String symbol() {
-        return token.isEmpty() || NAME.matcher(token).matches() ? name() : advance();
+        return OPERATOR.matcher(token).matches() ? advance() : name();
     }
 
     private String name() {
@@ -241,7 +249,8 @@ public final class Configuration {
     }
 
     private BadInputException expected(String what) {
-        return errorHere("found " + (token.isEmpty() ? "the end of the file" : token) + ", but expected " + what);
+        return errorHere(
+                "found " + (token.isEmpty() ? "the end of the file" : token) + ", but expected " + what + advice);
     }
 
     private BadInputException errorHere(String message) {

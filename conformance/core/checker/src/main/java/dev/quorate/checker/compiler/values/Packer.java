@@ -1,8 +1,8 @@
 package dev.quorate.checker.compiler.values;
 
-import java.nio.IntBuffer;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
