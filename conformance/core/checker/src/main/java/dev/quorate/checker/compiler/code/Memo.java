@@ -41,7 +41,7 @@ final class Memo {
     private final int price;
     private final AtomicLong bytesLeft;
 
-    // Since the last review. Threads may lose each other's updates, which only blurs the measure.
+    // Since the last review. They change together, or a review could find a count without its times.
     private long uses;
     private long misses;
     private int samples;
@@ -71,7 +71,8 @@ final class Memo {
 
     int put(int result, int[] frame, long key) {
         if (frame[counters + STARTED] != 0) {
-            endSample(frame);
+            endSample((int) System.nanoTime() - frame[counters + STARTED]);
+            frame[counters + STARTED] = 0;
         } else if (++frame[counters + MISSES] > entries.length && entries.length < FAIR_TRIAL) {
             frame[counters + MISSES] = 0;
             resize(4 * entries.length);
@@ -85,27 +86,27 @@ final class Memo {
         boolean isMiss = Hashes.get(entries, key) == 0;
         long third = System.nanoTime();
         long clock = second - first;
-        lookupNanos += Math.clamp(third - second - clock, 0, LONGEST_LOOKUP);
-        uses += frame[counters + USES];
-        misses += frame[counters + MISSES] + (isMiss ? 1 : 0);
+        synchronized (this) {
+            lookupNanos += Math.clamp(third - second - clock, 0, LONGEST_LOOKUP);
+            uses += frame[counters + USES];
+            misses += frame[counters + MISSES] + (isMiss ? 1 : 0);
+        }
         frame[counters + USES] = 0;
         frame[counters + MISSES] = 0;
-        frame[counters + STARTED] = (int) (third + clock) | 1;
+        frame[counters + STARTED] = (int) (System.nanoTime() + clock) | 1;
         return 0;
     }
 
-    private void endSample(int[] frame) {
-        int nanos = (int) System.nanoTime() - frame[counters + STARTED];
-        frame[counters + STARTED] = 0;
+    private synchronized void endSample(int nanos) {
         evaluationNanos += Math.clamp(nanos, 0, LONGEST_EVALUATION);
         // A sample may cost a nanosecond for each use, if the lookups hit.
         period = misses > uses / 8 ? PERIOD : Math.clamp(nanos, PERIOD, 100 * LONGEST_EVALUATION);
-        if (++samples >= SAMPLES) {
+        if (++samples == SAMPLES) {
             review();
         }
     }
 
-    private synchronized void review() {
+    private void review() {
         double missed = Math.min(1, misses / (uses + 1.0));
         double evaluation = evaluationNanos / (samples + 1.0);
         double lookup = price + lookupNanos / (samples + 1.0);

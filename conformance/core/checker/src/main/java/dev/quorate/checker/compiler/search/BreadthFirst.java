@@ -114,7 +114,9 @@ final class BreadthFirst {
                         return cycle;
                     }
                     expand(crew, level, end);
-                    isDue = next < end && schedule.isOverdue(graph.states.size(), level);
+                    // Where else a round ends depends on the workers.
+                    boolean isFixed = isSequential || next % States.PAGE == 0;
+                    isDue = isFixed && next < end && schedule.isOverdue(graph.states.size(), level);
                 }
             }
         }
