@@ -159,7 +159,7 @@ final class Candidates {
         }
 
         int[] state(int index) {
-            return rows.get(index * (STATE + width) + STATE, width);
+            return rows.copy(index * (STATE + width) + STATE, new int[width]);
         }
 
         void forgetValues() {

@@ -32,6 +32,7 @@ final class Graph implements StateGraph {
     private final Consumer<Machine> makeRoom;
     private final boolean keepsEdges;
     private final int width;
+    private final int[] buffer;
 
     /** For each state, how many states ago its parent was found, and which of its successors it is. */
     private final Ints trail;
@@ -74,6 +75,7 @@ final class Graph implements StateGraph {
     Graph(Translation model, boolean hasSymmetry, Disk disk, long bytes, Consumer<Machine> makeRoom) {
         this.makeRoom = makeRoom;
         width = model.spec().variables().size();
+        buffer = new int[width];
         keepsEdges = !model.liveness().isEmpty();
         keepsStates = keepsEdges || model.isSequential();
         mayMerge = hasSymmetry || model.shown().length < width;
@@ -244,7 +246,7 @@ final class Graph implements StateGraph {
     public void loadState(Machine machine, int state) {
         loaded = state;
         makeRoom.accept(machine);
-        machine.setState(states.get(state), 0, levelOf(state));
+        machine.setState(states.copy(state, buffer), 0, levelOf(state));
     }
 
     /** Ends a check of liveness. */
@@ -279,7 +281,7 @@ final class Graph implements StateGraph {
     @Override
     public void loadStep(Machine machine, int state, int step) {
         int other = hasMerged && step != STUTTER ? actualByStep.get(step) : -1;
-        int[] next = other >= 0 ? actual.get(other) : states.get(step == STUTTER ? state : target(step));
-        machine.setNext(next, 0, Variables.ALL);
+        int target = step == STUTTER ? state : target(step);
+        machine.setNext(other >= 0 ? actual.copy(other, buffer) : states.copy(target, buffer), 0, Variables.ALL);
     }
 }

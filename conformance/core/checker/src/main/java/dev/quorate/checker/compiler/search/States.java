@@ -68,7 +68,7 @@ final class States {
     int[] page(long state) {
         int page = (int) (state / PAGE);
         if (!isInMemory(page)) {
-            pages.set(page, unpacker(page).get(0, PAGE * width));
+            pages.set(page, unpacker(page).copy(0, new int[PAGE * width]));
             pagesInMemory++;
         }
         return pages.get(page);
@@ -79,12 +79,18 @@ final class States {
         return (int) (state % PAGE) * width;
     }
 
-    /** One state. The rest of its page stays where it is. */
     int[] get(long state) {
+        return copy(state, new int[width]);
+    }
+
+    /** Copies a state into an array, and returns that. The rest of its page stays where it is. */
+    int[] copy(long state, int[] into) {
         int page = (int) (state / PAGE);
-        return isInMemory(page)
-                ? Arrays.copyOfRange(pages.get(page), offset(state), offset(state) + width)
-                : unpacker(page).get(offset(state), width);
+        if (isInMemory(page)) {
+            System.arraycopy(pages.get(page), offset(state), into, 0, width);
+            return into;
+        }
+        return unpacker(page).copy(offset(state), into);
     }
 
     @SuppressWarnings("ReferenceEquality") // The page of a spec without variables is empty, too.

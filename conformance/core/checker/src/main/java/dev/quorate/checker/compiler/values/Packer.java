@@ -32,7 +32,7 @@ public final class Packer {
 
     /** The values that were packed, in a heap of the same spec. */
     public static int[] unpack(Values values, int[] packed) {
-        return new Unpacker(values, IntBuffer.wrap(packed)).get(0, packed[packed.length - 1]);
+        return new Unpacker(values, IntBuffer.wrap(packed)).copy(0, new int[packed[packed.length - 1]]);
     }
 
     public void add(int value) {

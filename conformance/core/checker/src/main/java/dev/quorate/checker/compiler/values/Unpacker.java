@@ -24,11 +24,10 @@ public final class Unpacker {
         return resolved(packed.get(firstRoot + index));
     }
 
-    /** Some values in a row. */
-    public int[] get(int first, int count) {
-        int[] all = new int[count];
-        Arrays.setAll(all, i -> get(first + i));
-        return all;
+    /** Fills an array with the values from an index on, and returns it. */
+    public int[] copy(int first, int[] into) {
+        Arrays.setAll(into, i -> get(first + i));
+        return into;
     }
 
     /** Must be called after a collection of the heap. */
