@@ -16,16 +16,15 @@ import dev.quorate.checker.compiler.syntax.Expression.Except;
 import dev.quorate.checker.compiler.syntax.Modules;
 import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.compiler.values.Failure;
+import dev.quorate.checker.compiler.values.Listing;
 import dev.quorate.checker.compiler.values.Numbers;
 import dev.quorate.checker.compiler.values.Trees;
 import dev.quorate.checker.compiler.values.Values;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -34,19 +33,6 @@ import java.util.function.Supplier;
  */
 final class Translator {
     private static final int DEEPEST = 5000;
-
-    /** These leave a described set as it is. */
-    private static final Set<Primitive> LAZY = EnumSet.of(
-            Primitive.SUBSETS,
-            Primitive.SEQUENCES,
-            Primitive.FUNCTIONS,
-            Primitive.PRODUCT,
-            Primitive.TABLE,
-            Primitive.UNION,
-            Primitive.WITH,
-            Primitive.WITHOUT,
-            Primitive.DIFFERENCE,
-            Primitive.INTERSECTION);
 
     final Values values;
     final Variables variables;
@@ -168,20 +154,19 @@ final class Translator {
                 : changed;
     }
 
-    /** Computes it at once if the operands are constants, unless that may list a set which the search never needs. */
+    /** Computes it at once if the operands are constants, unless that lists a huge set, which a search may never need. */
     Term primitive(Primitive primitive, Place place, Term... operands) {
         int[] constants = new int[operands.length];
         for (int i = 0; i < operands.length; i++) {
-            if (!operands[i].isConstant()
-                    || (!LAZY.contains(primitive) && values.hasDescription(operands[i].value()))) {
+            if (!operands[i].isConstant()) {
                 return Term.primitive(primitive, place, operands);
             }
             constants[i] = operands[i].value();
         }
         int height = values.height();
         try {
-            return Term.constant(primitive.apply(values, constants));
-        } catch (Failure e) {
+            return Term.constant(Listing.sparingly(values, () -> primitive.apply(values, constants)));
+        } catch (Failure | Listing.TooMany e) {
             values.popTo(height);
             return Term.primitive(primitive, place, operands);
         }

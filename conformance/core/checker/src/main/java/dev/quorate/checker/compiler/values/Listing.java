@@ -4,6 +4,7 @@ import static dev.quorate.checker.compiler.values.Values.isListed;
 
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.function.IntSupplier;
 
 /**
  * The elements of described sets, in {@link Order}. A small set is listed once. The elements of a large range, power
@@ -13,6 +14,25 @@ public final class Listing {
     private static final int MOST_LISTED = 100_000;
 
     private Listing() {}
+
+    /** Ends the work of {@link #sparingly}. It is no {@link Failure}, so that nothing takes it for a result. */
+    public static final class TooMany extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private TooMany() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Computes a value, unless that needs many elements of described sets. */
+    public static int sparingly(Values values, IntSupplier work) {
+        values.elementsLeft = MOST_LISTED;
+        try {
+            return work.getAsInt();
+        } finally {
+            values.elementsLeft = Long.MAX_VALUE;
+        }
+    }
 
     /** The same set in a form that {@link #length} and {@link #element} take. */
     public static int enumerable(Values values, int set) {
@@ -117,7 +137,9 @@ public final class Listing {
     }
 
     private static int computed(Values values, int set, int index) {
-        if (index == Integer.MAX_VALUE - 1) {
+        if (--values.elementsLeft < 0) {
+            throw new TooMany();
+        } else if (index == Integer.MAX_VALUE - 1) {
             // The length may have been cut off.
             requireRoom(values, set, index);
         }

@@ -57,6 +57,9 @@ public final class Values {
     /** Whether described sets contain values. */
     final long[] memberships = new long[1 << 13];
 
+    /** How many more elements {@link Listing} may compute. */
+    long elementsLeft = Long.MAX_VALUE;
+
     private long[] table;
     private int height;
     private int top;
