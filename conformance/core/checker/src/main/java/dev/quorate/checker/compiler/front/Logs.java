@@ -2,6 +2,7 @@ package dev.quorate.checker.compiler.front;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
 import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.values.Failure;
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * current line with an expression like {@code Log[l]}, whose index depends on the state.
  */
 public final class Logs {
+    private static final ObjectReader READER = Mappers.JSON
+            .reader()
+            .withFeatures(
+                    DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
     private final Path home;
     private final Surroundings surroundings;
 
@@ -94,14 +100,7 @@ public final class Logs {
 
     private static int parse(Values values, String text, Object place) {
         try {
-            return Json.valueOf(
-                    values,
-                    Mappers.JSON
-                            .reader()
-                            .withFeatures(
-                                    DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS,
-                                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                            .readTree(text));
+            return Json.valueOf(values, READER.readTree(text));
         } catch (JsonProcessingException e) {
             throw Failure.error(place + ": not JSON: " + e.getOriginalMessage());
         }
