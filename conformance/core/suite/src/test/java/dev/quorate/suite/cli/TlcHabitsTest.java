@@ -67,14 +67,17 @@ class TlcHabitsTest {
         }
     }
 
-    /** The level has 16 million successors. */
+    /** The level has 16 million successors. The check comes after the first 8,192 states, with any number of workers. */
     @Tag("full")
     @Test
     void aCycleIsFoundAtTheStartOfAHugeLevel() {
         box.model("""
                 EXTENDS Naturals, Sequences  VARIABLE q  Put == Len(q) < 3 /\\ \\E b \\in 0..255 : q' = Append(q, b)
                 Next == Put \\/ (Len(q) = 2 /\\ q' = <<>>)  Fills == <>(Len(q) = 3)
-                Spec == q = <<>> /\\ [][Next]_q /\\ WF_q(Next)""", "SPECIFICATION Spec PROPERTY Fills").check().assertEnds(1, "violates Fills", "1,984,257 states");
+                Spec == q = <<>> /\\ [][Next]_q /\\ WF_q(Next)""", "SPECIFICATION Spec PROPERTY Fills");
+        for (String workers : List.of("1", "3")) {
+            box.check("--fresh", "--workers", workers).assertEnds(1, "violates Fills", "2,097,153 states");
+        }
     }
 
     @Tag("full")
