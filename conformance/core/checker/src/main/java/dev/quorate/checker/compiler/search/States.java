@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +100,7 @@ final class States {
     }
 
     private Unpacker unpacker(int page) {
-        return new Unpacker(values, stored.get(page).packed);
+        return new Unpacker(values, Objects.requireNonNull(stored.get(page)).packed);
     }
 
     /** Drops the pages before that of a state. */
