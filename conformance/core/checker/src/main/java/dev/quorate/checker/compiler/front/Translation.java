@@ -85,7 +85,7 @@ public final class Translation {
         coverage = new Coverage(behaviours.next());
         roots.put(Root.INIT, spec.successors(behaviours.init()));
         roots.put(Root.NEXT, Generator.forStates(translator, coverage).generate(behaviours.next(), Term.EMIT));
-        if (reads(Slot.TEMPORAL)) {
+        if (configuration.one("SPECIFICATION").isEmpty() && reads(Slot.TEMPORAL)) {
             throw configuration.error("INIT or NEXT names a temporal formula; write SPECIFICATION in place of both");
         }
 
