@@ -59,14 +59,14 @@ final class SparkOptions implements Distributor {
     @Override
     public void check(CommandSpec command) {
         if (isGiven()) {
-            UnusedOptions.refuse(command, "with --spark", "--engine", "--workers", "--tla2tools", "--write-traces");
+            UnusedOptions.note(command, "with --spark", "--engine", "--workers", "--tla2tools", "--write-traces");
             if (checkpoints != null && !checkpoints.contains("://")) {
                 int depth =
                         command.commandLine().getParseResult().hasMatchedOption("--recursive") ? Integer.MAX_VALUE : 1;
                 Inputs.checkOutputFolder("--checkpoints", Path.of(checkpoints), Inputs.SPECS, depth);
             }
         } else {
-            UnusedOptions.refuse(command, "without --spark", "--spark-conf", "--checkpoints");
+            UnusedOptions.note(command, "without --spark", "--spark-conf", "--checkpoints");
         }
     }
 

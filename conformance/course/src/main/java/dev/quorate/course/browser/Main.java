@@ -113,7 +113,17 @@ public final class Main {
     /** The states from an index on, in ITF. */
     @JSExport
     public static String trace(int from) {
-        return Itf.print(scenario.trace(from));
+        return Itf.printForPage(scenario.trace(from));
+    }
+
+    /** A file that the reader has dropped on the page, in ITF; or what is wrong with it. */
+    @JSExport
+    public static String read(String content, String name) {
+        try {
+            return Itf.printForPage(Itf.parse(content, name));
+        } catch (BadInputException e) {
+            return e.getMessage();
+        }
     }
 
     /** The scenario as a short text; empty if it is the trace itself. */

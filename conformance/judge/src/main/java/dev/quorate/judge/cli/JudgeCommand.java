@@ -132,7 +132,7 @@ final class JudgeCommand implements Callable<Integer> {
             return run(new Judge(AdapterClass.load(adapter, Optional.ofNullable(classPath))))
                     .exitStatus();
         }
-        UnusedOptions.refuse(command, "without --class", "--class-path");
+        UnusedOptions.note(command, "without --class", "--class-path");
         if (core != null) {
             BadInputException.checkOneOf(
                     "--core",
@@ -151,7 +151,7 @@ final class JudgeCommand implements Callable<Integer> {
                 .patience(TlcInputs.duration("--patience", patience))
                 .savingIn(folder);
         if (scenario != null) {
-            UnusedOptions.refuse(
+            UnusedOptions.note(
                     command,
                     "with --replay",
                     "--steps",

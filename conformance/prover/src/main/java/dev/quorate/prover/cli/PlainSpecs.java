@@ -117,8 +117,8 @@ final class PlainSpecs {
     /** TLC reads no configuration without one. */
     private Model withBehaviour(Path module, String name, String text, List<String> checked) {
         String whole = "%s\nINIT %s NEXT %s\n".formatted(text, init.orElse("Init"), next.orElse("Next"));
-        var configuration =
-                new Model.Configuration(Map.of(), List.of(), List.of(), checked, List.of(), false, Optional.of(whole));
+        var configuration = new Model.Configuration(
+                Map.of(), List.of(), List.of(), checked, List.of(), false, Optional.of(whole), Optional.empty());
         return new Model(
                 stem(module),
                 name,

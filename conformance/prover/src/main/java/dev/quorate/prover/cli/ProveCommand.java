@@ -1,5 +1,7 @@
 package dev.quorate.prover.cli;
 
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.folder.SpecFolder;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
@@ -8,12 +10,14 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Size;
 import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.Prover;
 import dev.quorate.suite.cli.ClaimDecider;
 import dev.quorate.suite.cli.Console;
 import dev.quorate.suite.cli.Home;
+import dev.quorate.suite.cli.Inputs;
 import dev.quorate.suite.cli.JsonReport;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
@@ -51,6 +55,11 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
             defaultValue = "0",
             description = "Seed for the solver's random choices. Default: ${DEFAULT-VALUE}.")
     private int seed;
+
+    @Option(
+            names = "--fresh",
+            description = "Prove our specs again, even if they have not changed since the last time.")
+    private boolean fresh;
 
     @ArgGroup(exclusive = false, heading = "%nFor a FILE of your own:%n")
     private PlainSpecs plain = new PlainSpecs();
@@ -165,7 +174,16 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
             throw new BadInputException(
                     "--invariant, --lemma, --implies, --init, --next, --config and --effort are for a file, such as Spec.tla");
         }
-        return new Proofs(models(catalog), new Prover(catalog, seed)::prove);
+        Prover prover = new Prover(catalog, seed);
+        Checks checks = new Checks(catalog.library(), TlcOptions.DEFAULT, Inputs.ownOutput());
+        ResultCache cache = new ResultCache(
+                checks.output().resolve(ResultCache.FOLDER), !fresh && System.getenv("CI") == null, checks);
+        return new Proofs(
+                models(catalog),
+                (model, progress) -> cache.proof(
+                                model, Prover.class, Prover.solver().orElseThrow() + (seed == 0 ? "" : " " + seed))
+                        .orElse(() -> List.of(prover.prove(model, progress)))
+                        .getFirst());
     }
 
     /** What {@code check} would say about the same files. */

@@ -34,11 +34,7 @@ public final class ProverPart implements Part {
             return proofs.stream()
                     .flatMap(model -> Prover.solver()
                             .map(solver -> cache.proof(model, Prover.class, solver))
-                            .map(stored -> stored.results().orElseGet(() -> {
-                                List<Result> found = List.of(prover.prove(model, any -> {}));
-                                stored.store(found);
-                                return found;
-                            }))
+                            .map(stored -> stored.orElse(() -> List.of(prover.prove(model, any -> {}))))
                             .orElse(List.of(ProveCommand.notRun(model)))
                             .stream())
                     .toList();

@@ -70,7 +70,7 @@ final class MutantsCommand implements Callable<Integer> {
         long start = System.nanoTime();
         json.check();
         if (only == Target.CODE) {
-            UnusedOptions.refuse(command, "with --only code", "--resumable");
+            UnusedOptions.note(command, "with --only code", "--resumable");
         }
         Path home = Inputs.home().resolve("specs");
         Catalog catalog = Catalog.read(home);

@@ -26,6 +26,11 @@ public interface Criteria {
         return true;
     }
 
+    /** Whether the report lists the steps of a counterexample. */
+    default boolean listsSteps() {
+        return false;
+    }
+
     /** The counterexample of a failed check, as it is saved. */
     Trace traceOf(Model model, TlcResult result);
 

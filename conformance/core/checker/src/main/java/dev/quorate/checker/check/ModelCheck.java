@@ -10,6 +10,7 @@ import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
+import dev.quorate.checker.value.Value;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Status;
 import java.time.Duration;
@@ -38,7 +39,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
     ModelOutcome run() {
-        if (!checks.usesBundledTlc() || !hasOwnFile()) {
+        if (!checks.usesBundledTlc()) {
             return withinLimits();
         }
         int patience = model.expectation().distinct().isEmpty() ? PATIENCE_SECONDS : RECORDED_PATIENCE_SECONDS;
@@ -115,11 +116,6 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         return explained(outcome);
     }
 
-    /** A model with a planted fault is derived from another one, and has no configuration file. */
-    private boolean hasOwnFile() {
-        return model.configuration().derived().isEmpty();
-    }
-
     private ModelOutcome explained(ModelOutcome outcome) {
         try {
             return withStory(outcome);
@@ -130,11 +126,9 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** Describes a violation or an error, and saves the trace that leads to it. */
     private ModelOutcome withStory(ModelOutcome outcome) {
-        TlcResult result = hasOwnFile()
-                ? NamedSteps.of(
-                        outcome.result(), model, checks.library(), checks.tlc().properties())
-                : outcome.result();
-        Failure story = new Story(model, result).tell().repeat(criteria.repeatCommand(model));
+        TlcResult result = NamedSteps.of(
+                outcome.result(), model, checks.library(), checks.tlc().properties());
+        Failure story = new Story(model, result, criteria.listsSteps()).tell().repeat(criteria.repeatCommand(model));
         if (!result.hasStates()) {
             return outcome.with(story.toString());
         }
@@ -147,13 +141,15 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         ModelOutcome told = outcome.withResult(result.withTrace(
                         outcome.result().trace(), result.details().actions()))
                 .with(story.toString());
-        return hasOwnFile() ? withAlias(told, result) : told;
+        return withAlias(told, result);
     }
 
     private ModelOutcome withAlias(ModelOutcome told, TlcResult result) {
-        try (Printout alias = new Printout(checks.fileOf(model, ".alias.txt"), 50)) {
-            Alias.show(model, checks.library(), result, checks.tlc(), alias::add);
-            return alias.lines().isEmpty() ? told : told.with(String.join("\n", alias.lines()));
+        try (Printout lines = new Printout(checks.fileOf(model, ".alias.txt"), 50)) {
+            List<Value> alias = Alias.show(model, checks.library(), result, checks.tlc(), lines::add);
+            return lines.lines().isEmpty()
+                    ? told
+                    : told.withResult(told.result().withAlias(alias)).with(String.join("\n", lines.lines()));
         }
     }
 }

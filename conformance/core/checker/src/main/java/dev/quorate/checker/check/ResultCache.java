@@ -31,6 +31,9 @@ import java.util.stream.Stream;
  * of the stored results. Failures are never cached.
  */
 public final class ResultCache {
+    /** Its place in the output folder. */
+    public static final String FOLDER = "checked";
+
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
     private final Path folder;
@@ -76,22 +79,24 @@ public final class ResultCache {
             Model model, String variant, List<Class<?>> code, List<Path> files, Supplier<ModelOutcome> check) {
         ContentHash.Growing content = hash.add(variant).addClasses(ResultCache.class);
         code.forEach(content::addClasses);
-        return of(model, content, files, check);
+        return of(model, variant, content, files, check);
     }
 
     /** The same for a user's own model. It hashes Quorate's whole jars, which is faster than following classes. */
     public ModelOutcome ofPlain(Model model, Class<?> judge, Supplier<ModelOutcome> check) {
         // Another TLC may find modules and code that we do not know of.
         return isBundledTlc
-                ? of(model, hash.add("").addJarOf(judge).addJarOf(ResultCache.class), List.of(), check)
+                ? of(model, "", hash.add("").addJarOf(judge).addJarOf(ResultCache.class), List.of(), check)
                 : check.get();
     }
 
-    private ModelOutcome of(Model model, ContentHash.Growing code, List<Path> files, Supplier<ModelOutcome> check) {
+    private ModelOutcome of(
+            Model model, String variant, ContentHash.Growing code, List<Path> files, Supplier<ModelOutcome> check) {
         ContentHash.Growing content =
                 hashOf(model, code.value() + " " + search).add(jars).add(files);
         String key = content.value();
-        Path file = folder.resolve(model.spec()).resolve(model.name() + ".json");
+        Path file =
+                folder.resolve(model.spec()).resolve(model.name() + (variant.isEmpty() ? "" : "." + variant) + ".json");
         return read(file, key).map(found -> outcome(model, found)).orElseGet(() -> {
             ModelOutcome outcome = check.get();
             // If somebody has edited a file during the check, the result may not belong to the key.
@@ -123,7 +128,9 @@ public final class ResultCache {
                 read.constraints(),
                 read.mergesStates(),
                 read.derived());
-        return hash.add(checker + settings).add(model.file()).addModules(model.module());
+        // The other entries of a file of faults do not matter.
+        List<Path> file = read.derived().isPresent() ? List.of() : List.of(model.file());
+        return hash.add(checker + settings).add(file).addModules(model.module());
     }
 
     /** The results of successful checks other than the search of a model. */
@@ -146,6 +153,15 @@ public final class ResultCache {
                             .map(result -> result.with(
                                     Result.UNCHANGED_SINCE, found.path("date").asText()))
                             .toList());
+        }
+
+        /** The results, or else those of a new check. */
+        public List<Result> orElse(Supplier<List<Result>> check) {
+            return results().orElseGet(() -> {
+                List<Result> found = check.get();
+                store(found);
+                return found;
+            });
         }
 
         /** Stores results, unless one of them has not passed. */

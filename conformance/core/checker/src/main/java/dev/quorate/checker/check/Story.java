@@ -14,12 +14,18 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells how a search has ended in a violation or an error. */
-record Story(Model model, TlcResult result) {
+/**
+ * Tells how a search has ended in a violation or an error.
+ *
+ * @param isListed whether the reader sees the whole counterexample, too
+ */
+record Story(Model model, TlcResult result, boolean isListed) {
     Failure tell() {
         List<Map<String, Value>> states = result.trace();
         String rest = (model.expectation().violates().isEmpty() ? "" : ", expected " + model.expectation())
-                + (states.isEmpty() ? "" : ", after %,d steps".formatted(states.size() - 1));
+                + (states.isEmpty()
+                        ? ""
+                        : states.size() == 2 ? ", after 1 step" : ", after %,d steps".formatted(states.size() - 1));
         Failure failure = result.verdict() == Verdict.ERROR
                 ? Failure.error("cannot evaluate the spec" + rest)
                 : Failure.of(result.property().orElse("nothing") + rest);
@@ -27,19 +33,24 @@ record Story(Model model, TlcResult result) {
                 .filter(name -> !List.of("assertion", "assumption").contains(name))
                 .isPresent();
         result.details().places().forEach(place -> failure.at(place.toString(), place.text()));
-        // The message about a property says no more than its name, unless it has several.
-        long named = Stream.of(result.message().split("\\W+"))
+        // The first line about a property says no more than its name, unless it has several.
+        String[] message = result.message().split("\n", 2);
+        long named = Stream.of(message[0].split("\\W+"))
                 .filter(model.configuration().properties()::contains)
                 .count();
         if (!isProperty || named > 1) {
             failure.quote(result.message());
+        } else if (message.length > 1) {
+            failure.quote(message[1]);
         }
-        if (!states.isEmpty() && isProperty) {
-            lastStep(failure);
-            result.loop().ifPresent(start -> loop(start, failure));
-        } else if (!states.isEmpty()) {
-            failure.after(steps(1, states.size())).variables(states.getLast());
+        if (!states.isEmpty() && !isListed) {
+            if (isProperty) {
+                lastStep(failure);
+            } else {
+                failure.after(steps(1, states.size())).variables(states.getLast());
+            }
         }
+        result.loop().ifPresent(start -> loop(start, failure));
         return failure;
     }
 

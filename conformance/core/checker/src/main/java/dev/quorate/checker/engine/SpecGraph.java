@@ -2,6 +2,7 @@ package dev.quorate.checker.engine;
 
 import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
+import dev.quorate.checker.compiler.front.Conjuncts;
 import dev.quorate.checker.compiler.front.Inspector;
 import dev.quorate.checker.compiler.front.Source;
 import dev.quorate.checker.compiler.front.Spec;
@@ -15,6 +16,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
+import dev.quorate.checker.verdict.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -240,6 +242,22 @@ public final class SpecGraph {
     /** The possible choices, and those of the other arms of an IF or a CASE whose selected arm makes none. */
     public List<Call> choicesInOtherArms(State from, Call call) {
         return choices(from, call, Optional.empty(), Wanted.IN_OTHER_ARMS);
+    }
+
+    /** Adds to a failure why an action is not enabled in a state. */
+    Failure blame(State state, Call call, Failure failure) {
+        List<Term> arguments = call.arguments.stream()
+                .map(value -> Term.constant(Trees.valueOf(frame.values, value)))
+                .toList();
+        Optional<Conjuncts.Culprit> culprit = spec.arity(call.action.name)
+                .filter(arity -> arity == arguments.size())
+                .flatMap(_ -> open.explained(
+                        call::toString,
+                        () -> new Conjuncts(spec, state.variables, null, state.level).in(call.action.name, arguments)));
+        culprit.stream()
+                .flatMap(found -> open.source.lines(List.of(found.place())).stream())
+                .forEach(line -> failure.at(line.toString(), line.text()));
+        return failure.because(List.of(culprit.map(Object::toString).orElse(call + " is not enabled")));
     }
 
     /** The names of the actions for which some answer so far has left out disabled arguments or choices. */

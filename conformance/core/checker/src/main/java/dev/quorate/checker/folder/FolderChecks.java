@@ -46,6 +46,7 @@ import java.util.stream.Stream;
 public final class FolderChecks {
 
     private final boolean recording;
+    private final Variation variation;
 
     /** What the user has named, by absolute paths. */
     private final List<Path> named;
@@ -55,7 +56,7 @@ public final class FolderChecks {
 
     private record Setting(Checks checks, ResultCache cache) {}
 
-    /** The problems of the configurations that TLC cannot check. */
+    /** The problems of the configurations that cannot be checked. */
     private final Map<Model, String> invalid = new HashMap<>();
 
     private final List<Model> models = new ArrayList<>();
@@ -76,37 +77,45 @@ public final class FolderChecks {
      * @param recording whether every verdict is accepted, and written into the configuration
      * @param checks how to check a model
      * @param caches opens the results of earlier runs of some checks
-     * @throws BadInputException if there is nothing to check, or if a tag is invalid
+     * @throws BadInputException if there is nothing to check
      */
     public FolderChecks(List<Path> given, boolean recording, Checks checks, Function<Checks, ResultCache> caches) {
+        this(given, recording, Variation.NONE, checks, caches);
+    }
+
+    /** The same with changed models. If the variation has a module, one configuration is given, with any name. */
+    public FolderChecks(
+            List<Path> given,
+            boolean recording,
+            Variation variation,
+            Checks checks,
+            Function<Checks, ResultCache> caches) {
+        this.variation = variation;
         this.recording = recording;
         named = given.stream().map(Library::absolute).toList();
         Map<Checks, Setting> known = new HashMap<>();
-        List<SpecFolder.Configuration> all = SpecFolder.read(given);
+        List<SpecFolder.Configuration> all = variation.module().isEmpty()
+                ? SpecFolder.read(given)
+                : List.of(new SpecFolder.Configuration(
+                        named.getFirst().getFileName().toString(), named.getFirst()));
+        Function<Checks, Setting> settingOf =
+                own -> known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each)));
         for (SpecFolder.Configuration found : all) {
-            Project project = Project.around(found.file().getParent());
-            Tags tags = Tags.ofPlain(relative(found.file()));
-            // A recorded counterexample is the shortest one, which only a single worker of TLC is sure to find.
-            boolean isAlone = all.size() == 1
-                    && !recording
-                    && tags.get("depth").isEmpty()
-                    && !tags.get("expect").orElse("").startsWith("violates");
-            Checks own = (isAlone ? checks.alone() : checks).in(project);
-            if (!ModelFile.hasBehaviours(TextFile.read(found.file()))) {
-                // It has only assumptions, which a simulation would not check.
-                own = own.searching();
-            }
-            Optional<String> skip = found.name().matches(".*\\.toolbox/[^/]*_SnapShot_\\d+/[^/]*")
-                    ? Optional.of("it is the Toolbox's record of an earlier run")
-                    : whyNot(tags, own);
-            if (skip.isPresent()) {
-                skipped.put(
-                        given.size() == 1
-                                ? found.name()
-                                : relative(found.file()).toString(),
-                        skip.get());
-            } else {
-                add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
+            try {
+                read(found, all.size() == 1, checks, settingOf)
+                        .ifPresent(why -> skipped.put(
+                                given.size() == 1
+                                        ? found.name()
+                                        : relative(found.file()).toString(),
+                                why));
+            } catch (BadInputException e) {
+                Model model = Model.broken(
+                        specOf(found),
+                        found.file().getFileName().toString().replaceFirst("\\.cfg$", ""),
+                        relative(found.file()),
+                        e.getMessage());
+                models.add(model);
+                invalid.put(model, e.getMessage());
             }
         }
         Set<Path> selected = all.stream().map(SpecFolder.Configuration::file).collect(Collectors.toSet());
@@ -132,6 +141,35 @@ public final class FolderChecks {
             recordEachFileOnce();
         }
         named.forEach(path -> compareWithLists(path, selected));
+    }
+
+    /** Adds the model of a configuration, or says why it is skipped. */
+    private Optional<String> read(
+            SpecFolder.Configuration found, boolean isOnly, Checks checks, Function<Checks, Setting> settingOf) {
+        Path file = relative(found.file());
+        Tags tags = variation.isLikeTlc() ? Tags.NONE : Tags.ofPlain(file);
+        // A recorded counterexample is the shortest one, which only a single worker of TLC is sure to find.
+        boolean isAlone = isOnly
+                && !recording
+                && tags.get("depth").isEmpty()
+                && !tags.get("expect").orElse("").startsWith("violates");
+        Checks own = (isAlone ? checks.alone() : checks)
+                .in(Project.around(variation
+                        .module()
+                        .map(Library::absolute)
+                        .orElse(found.file())
+                        .getParent()));
+        if (!ModelFile.hasBehaviours(TextFile.read(file))) {
+            // It has only assumptions, which a simulation would not check.
+            own = own.searching();
+        }
+        Optional<String> skip = found.name().matches(".*\\.toolbox/[^/]*_SnapShot_\\d+/[^/]*")
+                ? Optional.of("it is the Toolbox's record of an earlier run")
+                : whyNot(tags, own);
+        if (skip.isEmpty()) {
+            add(found, tags, settingOf.apply(own));
+        }
+        return skip;
     }
 
     /** Finds the recorded models that are gone. Recording accepts that, and lists those that are there. */
@@ -180,17 +218,22 @@ public final class FolderChecks {
         }
     }
 
-    private void add(SpecFolder.Configuration found, Tags tags, Setting setting) {
+    private String specOf(SpecFolder.Configuration found) {
         String name = found.name();
-        Path file = relative(found.file());
         String spec = name.contains("/")
                 ? name.substring(0, name.lastIndexOf('/'))
                 : Objects.toString(found.file().getParent().getFileName(), "root");
-        Path folder = found.file().getParent();
         // With equal names, one model's counterexample would replace the other's.
-        while (!taken.add(spec + "/" + file.getFileName())) {
+        while (!taken.add(spec + "/" + found.file().getFileName())) {
             spec += "+";
         }
+        return spec;
+    }
+
+    private void add(SpecFolder.Configuration found, Tags tags, Setting setting) {
+        String name = found.name();
+        Path file = relative(found.file());
+        Path folder = found.file().getParent();
         boolean isSimulated = setting.checks().tlc().simulation().isPresent();
         Extent accepted = Stream.of(tags.get("expect"), tags.get("simulate").filter(_ -> isSimulated))
                         .anyMatch(Optional.of("undecided")::equals)
@@ -199,23 +242,27 @@ public final class FolderChecks {
         // Without a number of states, that tag was written by hand, and does not make the other models need results.
         boolean isRecorded = !recording
                 && (accepted == Extent.UNDECIDED ? tags.get("distinct").isPresent() : tags.hasResult())
-                && !isSimulated;
-        Path module = found.module().orElse(file);
-        Model model =
-                ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.of(accepted));
+                && !isSimulated
+                && variation.equals(Variation.NONE);
+        Path module =
+                variation.module().map(Library::absolute).or(found::module).orElse(file);
+        Expectation expected = isRecorded ? tags.expectation() : Expectation.of(accepted);
+        Model model = variation.of(ModelFile.readPlain(file, specOf(found), module, expected));
         models.add(model);
         settings.put(model, setting);
         if (isRecorded) {
             recorded.add(model);
         }
-        if (!name.endsWith(".cfg")) {
+        if (variation.module().isPresent()) {
+            return;
+        } else if (!name.endsWith(".cfg")) {
             invalid.put(model, file + ": TLC reads only files that end in .cfg; rename it");
         } else if (!Files.isReadable(module) || module.equals(file)) {
             invalid.put(
                     model,
                     file
                             + ": there is no module for this configuration, or more than one. Its name should begin with"
-                            + " the module's; or add the line  \\* @module NAME");
+                            + " the module's; or add the line  \\* @module NAME; or name the module, and this file with --config");
         } else if (!folder.startsWith(module.getParent())
                 && !Project.fileAround(folder).equals(Project.fileAround(module.getParent()))) {
             invalid.put(model, file + " and its module are not under the same quorate.yaml; move that above both");
@@ -224,23 +271,12 @@ public final class FolderChecks {
                     model,
                     file
                             + ": the Toolbox's copy of the spec is out of date; run the model there again, or name this file");
-        } else if (setting.checks().tlc().jars().isEmpty()) {
-            problemForBundledTlc(file).ifPresent(problem -> invalid.put(model, problem));
         }
     }
 
     /** The module that a configuration is checked with, if it is clear. It may not exist. */
     public static Optional<Path> moduleOf(Path configuration) {
         return new SpecFolder.Configuration("", configuration.toAbsolutePath()).module();
-    }
-
-    private static Optional<String> problemForBundledTlc(Path file) {
-        try {
-            ModelFile.alias(file);
-            return Optional.empty();
-        } catch (BadInputException e) {
-            return Optional.of(e.getMessage());
-        }
     }
 
     /** The models to check. */
@@ -269,10 +305,11 @@ public final class FolderChecks {
                     model.module(),
                     checksOf(model).library(),
                     checksOf(model).tlc().jars());
+            variation.requireConstants(model, checksOf(model).library());
         } catch (BadInputException e) {
             return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));
         }
-        if (modules.stale().isPresent()) {
+        if (modules.stale().isPresent() && !variation.isLikeTlc()) {
             return ModelOutcome.stale(model, modules.stale().get());
         }
         ModelOutcome outcome = searched(model, progress);
@@ -283,7 +320,9 @@ public final class FolderChecks {
         if (modules.asksForTermination() && !model.configuration().properties().contains("Termination")) {
             outcome = outcome.withNote("warning: termination was not checked; for that, add  PROPERTY Termination");
         }
-        for (String warning : modules.warnings()) {
+        for (String warning : Stream.concat(
+                        modules.stale().map("warning: "::concat).stream(), modules.warnings().stream())
+                .toList()) {
             outcome = outcome.withNote(warning);
         }
         return outcome;
@@ -291,10 +330,11 @@ public final class FolderChecks {
 
     private ModelOutcome searched(Model model, Consumer<String> progress) {
         Checks checks = checksOf(model);
-        Supplier<ModelOutcome> search =
-                () -> checks.check(model, new RecordedResult(checks, recording, recorded.contains(model)), progress);
-        ModelOutcome outcome =
-                recording ? search.get() : settings.get(model).cache().ofPlain(model, getClass(), search);
+        Supplier<ModelOutcome> search = () -> checks.check(
+                model, new RecordedResult(checks, recording, recorded.contains(model), variation), progress);
+        ModelOutcome outcome = recording || variation.isLikeTlc()
+                ? search.get()
+                : settings.get(model).cache().ofPlain(model, getClass(), search);
         boolean hasTag = recorded.contains(model) || model.expectation().extent() == Extent.UNDECIDED;
         if (!recorded.isEmpty() && !hasTag && outcome.status() != Status.BAD_INPUT) {
             outcome = outcome.with(model.file() + " has no recorded result; add it with --record");

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param isRecording whether every verdict is accepted, and written into the configuration
  * @param isRecorded whether the configuration states a result
  */
-record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) implements Criteria {
+record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded, Variation variation) implements Criteria {
     static final String EMPTY = "no initial state is within the model, so only its assumptions were checked";
 
     @Override
@@ -82,7 +82,8 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
             boolean hasCounts = Stream.of(expected.distinct(), expected.depth()).anyMatch(OptionalLong::isPresent);
             return found.compared(hasCounts, isShortest(found));
         } else if (result.property().equals(Optional.of("deadlock"))) {
-            return found.with("If the spec may end here, add this line to the configuration:  CHECK_DEADLOCK FALSE");
+            return found.with(
+                    "If the spec may end here, add this line to the configuration:  CHECK_DEADLOCK FALSE  or pass --no-deadlock");
         }
         return result.verdict() == Verdict.VIOLATED ? found.failed() : found;
     }
@@ -113,6 +114,11 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
     }
 
     @Override
+    public boolean listsSteps() {
+        return true;
+    }
+
+    @Override
     public Trace traceOf(Model model, TlcResult result) {
         String description = result.property().map(name -> "violates " + name).orElse("ends in an error");
         return Trace.of(model, description, result, OptionalInt.empty());
@@ -120,7 +126,10 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
 
     @Override
     public String repeatCommand(Model model) {
-        List<String> words = new ArrayList<>(List.of("quorate check", Escaped.shell(model.file())));
+        List<String> words = new ArrayList<>(List.of("quorate check"));
+        variation.module().ifPresent(module -> words.add(Escaped.shell(module) + " --config"));
+        words.add(Escaped.shell(model.file()));
+        words.addAll(variation.options());
         checks.named().forEach(entry -> words.add("--library " + Escaped.shell(entry)));
         if (!checks.tlc().jars().isEmpty()) {
             words.add("--tla2tools " + Escaped.shell(Library.join(checks.tlc().jars().stream())));

@@ -51,8 +51,15 @@ public final class SpecFolder {
                     .or(() -> moduleOf(file));
         }
 
+        /** If the file cannot be read, its name decides. */
         boolean belongsTo(Path module) {
-            return module().filter(own -> Files.exists(own) && Catalog.isSame(own, module))
+            Optional<Path> named;
+            try {
+                named = module();
+            } catch (BadInputException unreadable) {
+                named = moduleOf(file);
+            }
+            return named.filter(own -> Files.exists(own) && Catalog.isSame(own, module))
                     .isPresent();
         }
 

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 public record Catalog(Path root, List<Model> models, List<Path> added) {
     private static final String MODELS = "models";
     private static final Pattern SKIP = Pattern.compile("(?m)^\\\\\\* *@skip\\b");
+    private static final Pattern SPEC = Pattern.compile("\\\\\\*\\s*@spec\\s+(\\S+)");
     private static final Pattern PROPERTY = Pattern.compile("\\b(INVARIANT|PROPERT|POSTCONDITION)");
 
     /** Models that need no library. */
@@ -40,7 +41,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
     /**
      * Reads all models.
      *
-     * @throws BadInputException if the folder does not exist or has no models, if a model is invalid, or if two different
+     * @throws BadInputException if the folder does not exist or has no models, or if two different
      *     modules have the same name
      */
     public static Catalog read(Path root) {
@@ -49,6 +50,23 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
 
     /** The same with a library, which comes before that of the specs' {@link Project}. */
     public static Catalog read(Path root, List<Path> library) {
+        return read(root, library, _ -> true);
+    }
+
+    /** The same, but it may have only the specs that are needed to {@link #select} these, which is much faster. */
+    public static Catalog read(Path root, List<Path> library, List<String> selectors) {
+        Catalog some = read(
+                root,
+                library,
+                spec -> selectors.isEmpty()
+                        || selectors.stream()
+                                .anyMatch(selector ->
+                                        selector.startsWith(spec + "/") || (spec + "-").startsWith(selector + "-")));
+        // The message about an unknown name suggests others.
+        return selectors.stream().allMatch(selector -> !some.named(selector).isEmpty()) ? some : read(root, library);
+    }
+
+    private static Catalog read(Path root, List<Path> library, Predicate<String> isWanted) {
         if (!Files.isDirectory(root)) {
             throw new BadInputException(
                     root + ": there is no such folder of specs; --home names the folder that contains it");
@@ -58,20 +76,23 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         Map<Path, ModuleFiles> known = new HashMap<>();
         Function<Path, ModuleFiles> modules =
                 module -> known.computeIfAbsent(module, any -> new ModuleFiles(module, added));
+        boolean hasModels = false;
         for (Path folder : folders(root)) {
             Path files = folder.resolve(MODELS);
             if (Files.isDirectory(files)) {
-                List<Model> plain = list(files).stream()
-                        .filter(Catalog::isModel)
-                        .map(file -> ModelFile.read(file, modules))
+                List<Path> all = list(files).stream().filter(Catalog::isModel).toList();
+                List<Model> plain = all.stream()
+                        .filter(file -> isWanted.test(specOf(file)))
+                        .map(file -> model(file, modules))
                         .toList();
+                hasModels |= !all.isEmpty();
                 models.addAll(plain);
-                if (Files.exists(files.resolve(FaultsFile.NAME))) {
-                    models.addAll(FaultsFile.read(files.resolve(FaultsFile.NAME), plain, modules));
+                if (Files.exists(files.resolve(FaultsFile.NAME)) && (all.isEmpty() || !plain.isEmpty())) {
+                    models.addAll(FaultsFile.read(files.resolve(FaultsFile.NAME), plain, isWanted, modules));
                 }
             }
         }
-        if (models.isEmpty()) {
+        if (!hasModels && models.isEmpty()) {
             throw new BadInputException(root + ": there are no models here; a model is a file FOLDER/models/NAME.cfg."
                     + " To check a folder of specs as it is, run  quorate check " + root);
         }
@@ -88,6 +109,24 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         Catalog catalog = new Catalog(root, List.copyOf(models), added);
         catalog.refuseEqualNames(file -> file.startsWith(root) || catalog.isBorrowed(file));
         return catalog;
+    }
+
+    private static Model model(Path file, Function<Path, ModuleFiles> modules) {
+        try {
+            return ModelFile.read(file, modules);
+        } catch (BadInputException e) {
+            String spec = specOf(file);
+            String name = file.getFileName().toString().replaceAll("^" + Pattern.quote(spec) + "-|\\.cfg$", "");
+            return Model.broken(spec, name, file, e.getMessage());
+        }
+    }
+
+    private static String specOf(Path file) {
+        return SPEC.matcher(TextFile.readLeniently(file))
+                .results()
+                .map(tag -> tag.group(1))
+                .findFirst()
+                .orElse(folderOf(file).getFileName().toString());
     }
 
     /** Refuses each file in or below a folder that looks like an input, and would be dropped in silence. */
@@ -146,11 +185,17 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                                 .matches("(?s).*\\bTraceLog\\b.*"));
     }
 
-    /** Editors look for a configuration with the name of its module. A link gives that name to a model beside it. */
+    /** Editors look for a configuration with the name of its module. A link or a copy gives that name to a model beside it. */
     private static boolean isSecondName(Path file) {
-        return Files.isSymbolicLink(file)
+        boolean isNamedForEditors = Files.exists(Path.of(file.toString().replaceFirst("cfg$", "tla")));
+        return (isNamedForEditors || Files.isSymbolicLink(file))
                 && list(file.getParent()).stream()
-                        .anyMatch(other -> !Files.isSymbolicLink(other) && isSame(file, other) && isModel(other));
+                        .filter(other -> other.toString().endsWith(".cfg")
+                                && !other.equals(file)
+                                && !Files.isSymbolicLink(other))
+                        .filter(other -> Files.isSymbolicLink(file)
+                                || !Files.exists(Path.of(other.toString().replaceFirst("cfg$", "tla"))))
+                        .anyMatch(other -> TextFile.readLeniently(other).equals(TextFile.readLeniently(file)));
     }
 
     /** Whether two paths lead to one file. */
@@ -186,7 +231,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                             && matters.test(file)) {
                         throw new BadInputException(
                                 "two modules have the same name, and TLC would take one for the other: " + other
-                                        + " and " + shown(file) + "; rename one of them");
+                                        + " and " + shown(file) + "; rename one of them, or make them equal");
                     }
                 });
     }
@@ -259,9 +304,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         }
         Set<Model> selected = new LinkedHashSet<>();
         for (String selector : selectors) {
-            List<Model> named = models.stream()
-                    .filter(model -> model.id().equals(selector) || isOf(selector, model))
-                    .toList();
+            List<Model> named = named(selector);
             if (named.isEmpty()) {
                 Set<String> names = specs();
                 models.forEach(model -> names.add(model.id()));
@@ -271,6 +314,12 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             selected.addAll(named.get(0).id().equals(selector) ? named : upTo(size, named, selector));
         }
         return List.copyOf(selected);
+    }
+
+    private List<Model> named(String selector) {
+        return models.stream()
+                .filter(model -> model.id().equals(selector) || isOf(selector, model))
+                .toList();
     }
 
     private static List<Model> upTo(Size size, List<Model> all, String name) {

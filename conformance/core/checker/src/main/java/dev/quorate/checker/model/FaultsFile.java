@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -50,18 +51,27 @@ public final class FaultsFile {
      * Reads all models of a file.
      *
      * @param plain the models that have a configuration file of their own in this folder
-     * @throws BadInputException if an entry is invalid
+     * @throws BadInputException if it is no list of entries
      */
-    static List<Model> read(Path file, List<Model> plain, Function<Path, ModuleFiles> modules) {
+    static List<Model> read(
+            Path file, List<Model> plain, Predicate<String> wantsSpec, Function<Path, ModuleFiles> modules) {
         JsonNode root = Mappers.yaml(file);
         if (!root.isObject()) {
             throw new BadInputException(file + ": expected entries that begin with SPEC/MODEL:");
         }
-        List<Model> models = new ArrayList<>();
-        root.properties()
-                .forEach(
-                        each -> models.add(new FaultsFile(file, each.getKey(), each.getValue()).model(plain, modules)));
-        return models;
+        return root.properties().stream()
+                .filter(entry -> wantsSpec.test(entry.getKey().split("/", 2)[0]))
+                .map(entry -> new FaultsFile(file, entry.getKey(), entry.getValue()).modelOrBroken(plain, modules))
+                .toList();
+    }
+
+    private Model modelOrBroken(List<Model> plain, Function<Path, ModuleFiles> modules) {
+        try {
+            return model(plain, modules);
+        } catch (BadInputException e) {
+            String[] parts = id.split("/", 2);
+            return Model.broken(parts[0], parts[parts.length - 1], file, e.getMessage());
+        }
     }
 
     private Model model(List<Model> plain, Function<Path, ModuleFiles> modules) {
@@ -104,7 +114,7 @@ public final class FaultsFile {
 
     /** The constants keep their order. TLC sorts model values by it, and so it decides which counterexample comes first. */
     private Map<String, String> sections(Model sound) {
-        Map<String, String> sections = ModelFile.sections(file, TextFile.read(sound.file()));
+        Map<String, String> sections = ModelFile.sections(file, sound.text());
         Map<String, String> constants = ModelFile.assignments(sections.getOrDefault(CONSTANT, ""));
         for (String name : entry.path("without").asText().split("\\s+", -1)) {
             if (!name.isEmpty() && constants.remove(name) == null && sections.remove(name) == null) {

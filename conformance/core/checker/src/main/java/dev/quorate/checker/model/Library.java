@@ -133,7 +133,7 @@ public final class Library {
     }
 
     /** Whether a folder or jar has a file. */
-    static boolean has(Path entry, String file) {
+    public static boolean has(Path entry, String file) {
         return Files.isRegularFile(entry)
                 ? NAMES.computeIfAbsent(versionOf(entry), _ -> namesIn(entry)).contains(file)
                 : entry.resolve(file).toFile().exists();

@@ -46,6 +46,7 @@ public record Model(
      * @param constraints the names after CONSTRAINT and ACTION_CONSTRAINT
      * @param mergesStates whether there is a VIEW or a SYMMETRY, with which one state stands for others
      * @param derived the text for TLC, if the model is written as a difference from another one
+     * @param problem the mistake in its file, if it has one. Such a model cannot be checked
      */
     public record Configuration(
             Map<String, Value> constants,
@@ -54,15 +55,32 @@ public record Model(
             List<String> invariants,
             List<String> constraints,
             boolean mergesStates,
-            Optional<String> derived) {}
+            Optional<String> derived,
+            Optional<String> problem) {}
+
+    /** Stands for a model that cannot be read, so that it fails alone, and only if somebody asks for it. */
+    public static Model broken(String spec, String name, Path file, String problem) {
+        Configuration none = new Configuration(
+                Map.of(), List.of(), List.of(), List.of(), List.of(), false, Optional.empty(), Optional.of(problem));
+        return new Model(
+                spec, name, problem, file, file, Size.SMALL, 1, Expectation.VERIFIED, Optional.empty(), true, none);
+    }
 
     /** The name on the command line: {@code spec/name}. */
     public String id() {
         return spec + "/" + name;
     }
 
+    /** @throws BadInputException if its file has a mistake */
+    public void requireReadable() {
+        if (configuration.problem().isPresent()) {
+            throw new BadInputException(configuration.problem().get());
+        }
+    }
+
     /** The configuration as plain TLC reads it. */
     public String text() {
+        requireReadable();
         return configuration.derived().orElseGet(() -> TextFile.read(file));
     }
 

@@ -29,8 +29,6 @@ public final class ModelFile {
 
     private static final Pattern LINE_END = Pattern.compile("[\r\n]");
     private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
-    private static final Pattern ALIAS = Pattern.compile("\\bALIAS\\b\\s*(\\w*)\\s*(\\S*)");
-    private static final Pattern NEWER = Pattern.compile("\\b_(PERIODIC|POSSIBLE|RL_REWARD)\\b");
 
     /** The words that begin a section, in any version of TLC. */
     public static final List<String> KEYWORDS =
@@ -96,7 +94,7 @@ public final class ModelFile {
     }
 
     /** The assignments of the section CONSTANT, by the name of their constant. */
-    static Map<String, String> assignments(String body) {
+    public static Map<String, String> assignments(String body) {
         Map<String, String> assignments = new LinkedHashMap<>();
         List<MatchResult> starts =
                 ASSIGNMENT.matcher(withoutStrings(body)).results().toList();
@@ -134,8 +132,28 @@ public final class ModelFile {
                 reader.configuration(reader.constants(), List.of()));
     }
 
+    /** A model with another text, which is expected to violate nothing. */
+    public static Model withText(Model model, String text) {
+        ModelFile reader = new ModelFile(model.file(), true);
+        reader.entry = Optional.of(new Entry(model.id(), text));
+        reader.readSections(text);
+        Expectation expectation = Expectation.of(model.expectation().extent());
+        return new Model(
+                model.spec(),
+                model.name(),
+                model.description(),
+                model.module(),
+                model.file(),
+                model.size(),
+                0,
+                expectation,
+                Optional.empty(),
+                false,
+                reader.configuration(reader.constants(), model.configuration().symmetric()));
+    }
+
     /** Gives new values to those of these constants that a configuration assigns. */
-    public static String withValues(String configuration, Map<String, Value> constants) {
+    public static String withValues(String configuration, Map<String, ?> constants) {
         StringBuilder text = new StringBuilder(configuration);
         // A value ends at the next assignment, which may have parameters, or at the next section.
         List<MatchResult> starts = Pattern.compile(ASSIGNMENT + "|\\w+\\s*\\(|" + SECTION)
@@ -257,35 +275,6 @@ public final class ModelFile {
                 .replaceAll(string -> " ".repeat(string.group().length()));
     }
 
-    /**
-     * The name after ALIAS in a configuration for the bundled TLC.
-     *
-     * @throws BadInputException if anything but a keyword follows that name, or if only a newer TLC knows a keyword
-     */
-    public static Optional<String> alias(Path file) {
-        String code = withoutStrings(withoutComments(TextFile.read(file)));
-        Matcher newer = NEWER.matcher(code);
-        if (newer.find()) {
-            throw wrongAt(file, code, newer, newer.group() + " needs a newer TLC; choose it with --tla2tools");
-        }
-        Matcher alias = ALIAS.matcher(code);
-        if (!alias.find()) {
-            return Optional.empty();
-        }
-        String next = alias.group(2);
-        if (alias.group(1).isEmpty() || KEYWORDS.contains(alias.group(1))) {
-            throw wrongAt(file, code, alias, "expected a name after ALIAS");
-        } else if (!next.isEmpty() && !SECTION.matcher(next).lookingAt()) {
-            throw wrongAt(file, code, alias, "expected a keyword, found " + next + Similar.to(next, KEYWORDS));
-        }
-        return Optional.of(alias.group(1));
-    }
-
-    private static BadInputException wrongAt(Path file, String code, MatchResult place, String problem) {
-        long line = code.substring(0, place.end()).lines().count();
-        return new BadInputException("%s:%d: %s".formatted(file, line, problem));
-    }
-
     private void readSections(String text) {
         String code = withoutComments(text);
         Matcher section = SECTION.matcher(withoutStrings(code));
@@ -379,7 +368,8 @@ public final class ModelFile {
                         .flatMap(section -> names(section).stream())
                         .toList(),
                 sections.containsKey("VIEW") || sections.containsKey("SYMMETRY"),
-                entry.map(Entry::text));
+                entry.map(Entry::text),
+                Optional.empty());
     }
 
     private boolean conformable(Tags tags, Expectation expectation) {

@@ -153,12 +153,16 @@ public record Project(List<Path> library, Map<String, String> properties) {
         properties.forEach((name, value) -> {
             expect(name.matches("[\\w.$-]+") && value.indexOf(0) < 0, source + name + ": not a valid property");
             expect(
-                    HARMLESS.contains(name) || !RESERVED.matcher(name).matches(),
+                    isAllowed(name),
                     source + name + " is not allowed. Of the properties of TLC and the JVM, only these cannot spoil a"
                             + " check: "
                             + String.join(", ", HARMLESS.stream().sorted().toList()));
         });
         return properties;
+    }
+
+    public static boolean isAllowed(String property) {
+        return HARMLESS.contains(property) || !RESERVED.matcher(property).matches();
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The result of model checking.
@@ -77,13 +78,15 @@ public record TlcResult(
      * @param printed the lines that the spec has printed, and TLC's warnings, in order
      * @param neverFired the actions that took part in no step of a whole search; empty if that is not known
      * @param unchecked what the model asks for, but the search has not checked; one line each
+     * @param alias the value of the ALIAS in each state of the trace, if it has been shown
      */
     public record Details(
             List<SourceLine> places,
             List<String> actions,
             List<String> printed,
             Optional<List<String>> neverFired,
-            List<String> unchecked) {
+            List<String> unchecked,
+            List<Value> alias) {
         /** The name of a step whose action is not known. */
         public static final String UNKNOWN = "?";
 
@@ -92,6 +95,15 @@ public record TlcResult(
             actions = List.copyOf(actions);
             printed = List.copyOf(printed);
             unchecked = List.copyOf(unchecked);
+        }
+
+        public Details(
+                List<SourceLine> places,
+                List<String> actions,
+                List<String> printed,
+                Optional<List<String>> neverFired,
+                List<String> unchecked) {
+            this(places, actions, printed, neverFired, unchecked, List.of());
         }
     }
 
@@ -168,6 +180,37 @@ public record TlcResult(
     public TlcResult withTrace(List<Map<String, Value>> states, List<String> actions) {
         return with(
                 states, new Details(details.places, actions, details.printed, details.neverFired, details.unchecked));
+    }
+
+    /** The same result with further lines in its message, and further places. */
+    public TlcResult explained(String lines, List<SourceLine> places) {
+        List<SourceLine> all =
+                Stream.concat(details.places.stream(), places.stream()).toList();
+        Details more = new Details(all, details.actions, details.printed, details.neverFired, details.unchecked);
+        return new TlcResult(
+                verdict,
+                exitStatus,
+                property,
+                message + "\n" + lines,
+                generated,
+                distinct,
+                depth,
+                time,
+                trace,
+                loop,
+                more);
+    }
+
+    public TlcResult withAlias(List<Value> alias) {
+        return with(
+                trace,
+                new Details(
+                        details.places,
+                        details.actions,
+                        details.printed,
+                        details.neverFired,
+                        details.unchecked,
+                        alias));
     }
 
     /** The same result with other printed lines. */

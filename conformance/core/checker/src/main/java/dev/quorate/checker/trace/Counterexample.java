@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a counterexample in TLA+: its first state, the variables that each step changes, and its last state. */
+/** Writes a counterexample in TLA+: its first state, and what each step changes. */
 public final class Counterexample {
     /** A shorter value is easier to read than its difference from the one before. */
     private static final int SHORT = 40;
@@ -35,17 +35,19 @@ public final class Counterexample {
         for (int i = 1; i < states.size(); i++) {
             lines.add("\\* step " + i + (i < actions.size() ? ": " + actions.get(i) : "")
                     + (i > last ? ", which closes the loop" : ""));
-            Map<String, Value> before = states.get(i - 1);
-            new TreeMap<>(states.get(i)).forEach((name, value) -> {
-                if (!value.equals(before.get(name))) {
-                    lines.add("/\\ " + name + "' = " + changed(name, before.get(name), value));
-                }
-            });
-        }
-        if (last > 0) {
-            lines.addAll(whole("state after step " + last, states.get(last)));
+            lines.addAll(changes(states.get(i - 1), states.get(i)));
         }
         return lines;
+    }
+
+    /** A conjunct for each variable that a step changes. */
+    public static List<String> changes(Map<String, Value> before, Map<String, Value> after) {
+        return new TreeMap<>(after)
+                .entrySet().stream()
+                        .filter(variable -> !variable.getValue().equals(before.get(variable.getKey())))
+                        .map(variable -> "/\\ " + variable.getKey() + "' = "
+                                + changed(variable.getKey(), before.get(variable.getKey()), variable.getValue()))
+                        .toList();
     }
 
     private static List<String> whole(String title, Map<String, Value> state) {
@@ -61,6 +63,9 @@ public final class Counterexample {
      * @param before null if an ALIAS has not shown it
      */
     private static String changed(String old, Value before, Value after) {
+        if (before != null && !(after instanceof Value.Seq) && haveOneDomain(before, after)) {
+            return difference(old, before, after).orElseThrow();
+        }
         String whole = text(after);
         return whole.length() <= SHORT || before == null
                 ? whole
@@ -150,5 +155,12 @@ public final class Counterexample {
         Set<Value> rest = new HashSet<>(set.elements());
         rest.removeAll(other.elements());
         return new Value.SetValue(rest);
+    }
+
+    /** A state as TLC prints it. */
+    public static String asInTlc(Map<String, Value> state) {
+        return state.entrySet().stream()
+                .map(variable -> (state.size() > 1 ? "/\\ " : "") + variable.getKey() + " = " + variable.getValue())
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -31,7 +31,7 @@ public final class Itf {
     private Itf() {}
 
     /**
-     * Reads a trace.
+     * Reads a trace: ITF of any tool, or a {@linkplain TlcTrace counterexample of TLC}.
      *
      * @throws BadInputException if the file is not a valid trace
      */
@@ -41,12 +41,17 @@ public final class Itf {
 
     /** Writes a trace to a file. If this fails, the file does not exist or keeps its old content. */
     public static void write(Trace trace, Path file) {
-        AtomicFile.write(file, new ItfPrinter(trace).pieces());
+        AtomicFile.write(file, new ItfPrinter(trace, true).pieces());
     }
 
     /** Converts a trace to text. */
     public static String print(Trace trace) {
-        return new ItfPrinter(trace).pieces().collect(Collectors.joining());
+        return new ItfPrinter(trace, true).pieces().collect(Collectors.joining());
+    }
+
+    /** The same for the scripts of a page, with plain numbers. */
+    public static String printForPage(Trace trace) {
+        return new ItfPrinter(trace, false).pieces().collect(Collectors.joining());
     }
 
     /**
@@ -57,7 +62,15 @@ public final class Itf {
      */
     public static Trace parse(String text, String name) {
         try {
-            return new Reader(name).trace(Json.parse(text, name));
+            if (!text.isBlank() && "{[".indexOf(text.stripLeading().charAt(0)) < 0) {
+                return TlcTrace.ofText(text);
+            }
+            JsonNode root = Json.parse(text, name);
+            if (root.isArray() || root.has("counterexample") || root.has("state")) {
+                return TlcTrace.ofJson(root);
+            }
+            boolean isOurs = root.has(Reader.META) && root.get(Reader.META).has("modelValues");
+            return isOurs ? new Reader(name).trace(root) : new Reader(name).foreign(root);
         } catch (MismatchException e) {
             throw new BadInputException(name + ": " + e.getMessage());
         }
@@ -81,7 +94,7 @@ public final class Itf {
                     meta,
                     META,
                     Set.of("format", "spec", "model", "description", "constants", "modelValues"),
-                    Set.of("violates", "refusedAt"));
+                    Set.of("violates", "refusedAt", "varTypes"));
             values = new ItfValueReader(Set.copyOf(names(meta.get("modelValues"), META + ".modelValues")));
             if (!text(meta.get("format"), META + ".format").equals("ITF")) {
                 throw wrong(META + ".format", "\"ITF\"", meta.get("format"));
@@ -118,6 +131,33 @@ public final class Itf {
                     variables,
                     states,
                     index(root.get("loop"), "loop", 0, states.size()));
+        }
+
+        /** All of {@code #meta} is optional. Quint can name the action in a variable of its own. */
+        Trace foreign(JsonNode root) {
+            if (!root.has("vars") || !root.has("states")) {
+                throw wrong("the trace", "ITF with vars and states, or a counterexample of TLC", root);
+            }
+            Set<String> variables = new TreeSet<>();
+            array(root.get("vars"), "vars").forEach(variable -> variables.add(text(variable, "vars")));
+            variables.removeIf(variable -> variable.startsWith("mbt::"));
+            List<Trace.State> states = new ArrayList<>();
+            for (JsonNode node : array(root.get("states"), "states")) {
+                String where = "states[" + states.size() + "]";
+                Map<String, Value> state = new TreeMap<>();
+                for (String variable : variables) {
+                    if (!node.has(variable)) {
+                        throw wrong(where, "a value for " + variable, node);
+                    }
+                    state.put(variable, values.read(node.get(variable), where + "." + variable));
+                }
+                states.add(TlcTrace.state(
+                        Optional.ofNullable(node.get("mbt::actionTaken"))
+                                .filter(_ -> !states.isEmpty())
+                                .map(JsonNode::asText),
+                        state));
+            }
+            return TlcTrace.trace("a trace in ITF", states, index(root.get("loop"), "loop", 0, states.size()));
         }
 
         private Trace.State state(JsonNode node, List<String> variables, int index) {

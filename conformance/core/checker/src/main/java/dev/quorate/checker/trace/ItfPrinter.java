@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,9 +19,13 @@ import java.util.stream.Stream;
 final class ItfPrinter {
     private final Trace trace;
     private final Set<String> modelValues = new TreeSet<>();
-    private final ItfValuePrinter values = new ItfValuePrinter(" ", modelValues);
+    private final ItfValuePrinter values;
+    private final boolean isForFile;
 
-    ItfPrinter(Trace trace) {
+    /** @param isForFile false for a page, which needs no types, and plain numbers */
+    ItfPrinter(Trace trace, boolean isForFile) {
+        this.isForFile = isForFile;
+        values = new ItfValuePrinter(" ", modelValues, isForFile);
         this.trace = trace;
         trace.header().constants().values().forEach(value -> modelValues.addAll(value.modelValues()));
         for (Trace.State state : trace.states()) {
@@ -46,6 +51,12 @@ final class ItfPrinter {
         meta.add("\"description\": " + quote(header.description()));
         meta.add("\"constants\": " + object(new TreeMap<>(header.constants())));
         meta.add("\"modelValues\": " + strings(modelValues));
+        if (isForFile) {
+            meta.add("\"varTypes\": "
+                    + ApalacheTypes.of(trace).entrySet().stream()
+                            .map(type -> quote(type.getKey()) + ": " + quote(type.getValue()))
+                            .collect(Collectors.joining(", ", "{", "}")));
+        }
         header.violates().ifPresent(property -> meta.add("\"violates\": " + quote(property)));
         header.refusedAt().ifPresent(index -> meta.add("\"refusedAt\": " + index));
         StringBuilder out = new StringBuilder();

@@ -3,6 +3,7 @@ package dev.quorate.checker.trace;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -83,6 +84,13 @@ public record Trace(Header header, List<String> variables, List<State> states, O
         public State {
             values = Collections.unmodifiableMap(new TreeMap<>(values));
         }
+    }
+
+    /** Whether its steps have only names, as those of other tools do. Then no variable has a special meaning. */
+    public boolean isPlain() {
+        return states.stream()
+                .flatMap(state -> state.event().stream())
+                .allMatch(event -> Words.fields(event).size() <= 1);
     }
 
     /** This trace with another header. */

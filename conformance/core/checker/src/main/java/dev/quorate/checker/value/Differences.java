@@ -98,7 +98,11 @@ public final class Differences {
         for (int i = 0; i < common; i++) {
             compare(path + "[" + (i + 1) + "]", wanted.get(i), found.get(i));
         }
-        if (wanted.size() != found.size()) {
+        String both =
+                "%s: %s %s, %s %s".formatted(path, wantedBy, Value.sequence(wanted), foundIn, Value.sequence(found));
+        if (wanted.size() != found.size() && both.length() <= LONGEST_VALUE) {
+            lines.add(both);
+        } else if (wanted.size() != found.size()) {
             boolean isLonger = wanted.size() > common;
             List<Value> rest = (isLonger ? wanted : found).subList(common, Math.max(wanted.size(), found.size()));
             lines.add("%s: %s has %d elements, %s %d; the last: %s"
@@ -110,7 +114,7 @@ public final class Differences {
         return one.asMappings().keySet().equals(other.asMappings().keySet());
     }
 
-    private static String step(String path, Value argument) {
+    static String step(String path, Value argument) {
         return argument instanceof Value.Str field ? path + "." + field.value() : path + "[" + argument + "]";
     }
 

@@ -10,12 +10,13 @@ import java.util.Set;
 
 /** Writes values in ITF notation, which {@link ItfValueReader} reads. Equal values give identical text. */
 public final class ItfValuePrinter {
-    /** The largest integer that every JSON reader keeps exactly. ITF writes larger ones as text. */
+    /** The largest integer that every JSON reader keeps exactly. Larger ones are always written as text. */
     private static final long MAX_EXACT = (1L << 53) - 1;
 
     private final String comma;
     private final String colon;
     private final Set<String> modelValues;
+    private final boolean tagsNumbers;
 
     /**
      * Creates a printer.
@@ -25,6 +26,12 @@ public final class ItfValuePrinter {
      *     written as {@code #unserializable}, in the notation of TLA+.
      */
     public ItfValuePrinter(String space, Set<String> modelValues) {
+        this(space, modelValues, false);
+    }
+
+    /** @param tagsNumbers whether each integer is a {@code #bigint}, as ITF demands. Logs and pages have plain numbers */
+    public ItfValuePrinter(String space, Set<String> modelValues, boolean tagsNumbers) {
+        this.tagsNumbers = tagsNumbers;
         comma = "," + space;
         colon = ":" + space;
         this.modelValues = modelValues;
@@ -61,7 +68,7 @@ public final class ItfValuePrinter {
             tag(out, "#map");
             out.append('[').append(String.join(comma, mappings(value))).append("]}");
         } else if (value instanceof Value.Int integer
-                && (integer.value() > MAX_EXACT || integer.value() < -MAX_EXACT)) {
+                && (tagsNumbers || integer.value() > MAX_EXACT || integer.value() < -MAX_EXACT)) {
             tag(out, "#bigint");
             out.append('"').append(integer.value()).append("\"}");
         } else if (value instanceof Value.Bool bool) {

@@ -6,6 +6,7 @@ import dev.quorate.checker.compiler.front.Surroundings;
 import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.compiler.liveness.Formula;
 import dev.quorate.checker.compiler.search.EngineError;
+import dev.quorate.checker.compiler.search.Extras;
 import dev.quorate.checker.compiler.search.ModelChecker;
 import dev.quorate.checker.compiler.search.Options;
 import dev.quorate.checker.isolated.PlainTlc;
@@ -62,7 +63,8 @@ record Comparison(String kind, long states, boolean hasError, String difference)
     }
 
     private static Options options(int workers, long livenessAfter) {
-        return new Options(OptionalInt.of(workers), MOST_STATES, Long.MAX_VALUE, livenessAfter, false, _ -> {});
+        return new Options(
+                OptionalInt.of(workers), MOST_STATES, Long.MAX_VALUE, livenessAfter, false, _ -> {}, Extras.NONE);
     }
 
     private static TlcResult check(Model model, Options options) {

@@ -69,6 +69,11 @@ public record CodeChecks(Checks checks, Traces traces) {
         return canConform(model) ? conform(model, progress) : check(model, progress);
     }
 
+    /** The same, unless the cache has the result. */
+    public ModelOutcome verify(ResultCache cache, Model model, Consumer<String> progress) {
+        return cached(cache, model, canConform(model) ? "code" : "", () -> verify(model, progress));
+    }
+
     /**
      * The outcome of one of these checks, from the cache if neither the model, its trace nor the code has changed.
      *
@@ -150,14 +155,11 @@ public record CodeChecks(Checks checks, Traces traces) {
         boolean isAlike = trace.loop().isPresent() == result.loop().isPresent()
                 && (trace.loop().isPresent()
                         || trace.states().size() == result.trace().size());
-        Trace found = traceOf(model, result);
+        Trace found = Trace.of(model, "", result, OptionalInt.empty());
         boolean hasSameStates =
                 trace.states().equals(found.states()) && trace.loop().equals(found.loop());
         Value firstEvent = result.trace().getFirst().get(Trace.EVENT);
-        boolean same = hasSameStates
-                ? Itf.print(trace).equals(Itf.print(found))
-                : (isAlike && isBehaviour(trace, model, firstEvent));
-        return same
+        return hasSameStates || (isAlike && isBehaviour(trace, model, firstEvent))
                 ? outcome
                 : outcome.with("the counterexample differs from " + committed
                         + "; if the change is intended, run `quorate check --write-traces " + model + "`");

@@ -99,7 +99,7 @@ public final class TracePage {
     }
 
     /**
-     * A trace in another format, which the page reads: a log, ITF of another tool, or a counterexample of TLC.
+     * A log, which the page reads.
      *
      * @param text the content of the file
      * @param isUnexplained whether the spec does not explain the last step
@@ -115,7 +115,7 @@ public final class TracePage {
         return of(traces, Map.of());
     }
 
-    /** Creates the page, with traces in other formats after the first ones. */
+    /** Creates the page, with logs after the traces. */
     public String of(Map<String, Trace> traces, Map<String, Other> others) {
         String title = Stream.concat(traces.keySet().stream(), others.keySet().stream())
                 .collect(Collectors.joining(", "));
@@ -224,7 +224,7 @@ public final class TracePage {
 
     private static ObjectNode itf(Trace trace) {
         try {
-            return (ObjectNode) Mappers.JSON.readTree(Itf.print(trace));
+            return (ObjectNode) Mappers.JSON.readTree(Itf.printForPage(trace));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a printed trace is JSON", e);
         }

@@ -62,7 +62,7 @@ public final class FlowFigure {
      * the nodes do not fit beside each other, or if a sender or receiver has no column of its own.
      */
     public static List<String> of(String name, Trace trace) {
-        if (MessageFlow.nodes(trace).contains(MessageFlow.CLIENT)) {
+        if (trace.isPlain() || MessageFlow.nodes(trace).contains(MessageFlow.CLIENT)) {
             return Narrative.of(name, trace);
         }
         FlowFigure figure = new FlowFigure(trace);

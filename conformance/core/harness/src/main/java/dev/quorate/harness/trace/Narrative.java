@@ -1,5 +1,6 @@
 package dev.quorate.harness.trace;
 
+import dev.quorate.checker.trace.Counterexample;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
@@ -43,9 +44,7 @@ public final class Narrative {
         this.trace = trace;
         lines.add(name + ": " + trace.header().description());
         indent = " ".repeat(String.valueOf(trace.states().size()).length() + 2);
-        isPlain = trace.states().stream()
-                .flatMap(state -> state.event().stream())
-                .allMatch(event -> Words.fields(event).size() <= 1);
+        isPlain = trace.isPlain();
     }
 
     /** Returns the description of a trace with a name, line by line. */
@@ -96,20 +95,8 @@ public final class Narrative {
         return isPlain ? value.toString() : Words.cut(Words.text(value), LONGEST_VALUE);
     }
 
-    /** Shows each variable that changes. Of a function that keeps its domain, it shows only the new results. */
     private void changes(Map<String, Value> before, Map<String, Value> after) {
-        after.forEach((name, value) -> {
-            Map<Value, Value> old = mappings(before.get(name));
-            if (!old.isEmpty() && old.keySet().equals(mappings(value).keySet())) {
-                mappings(value).entrySet().stream()
-                        .filter(mapping -> !mapping.getValue().equals(old.get(mapping.getKey())))
-                        .map(mapping -> indent + "  " + name + "[" + mapping.getKey() + "] = " + mapping.getValue())
-                        .sorted()
-                        .forEach(lines::add);
-            } else if (!value.equals(before.get(name))) {
-                lines.add(indent + "  " + name + " = " + value);
-            }
-        });
+        Counterexample.changes(before, after).forEach(change -> lines.add(indent + "  " + change));
     }
 
     private void step(int i) {

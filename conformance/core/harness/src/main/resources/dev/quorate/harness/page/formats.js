@@ -1,19 +1,17 @@
-// Reads the traces that a reader drops on the page: ITF, the counterexamples that TLC writes with `-dumpTrace json`,
-// and the logs of our servers and simulations. Each becomes ITF. A file that is none of these gives an Error that says why.
+// Turns the data of the page, and the files that a reader drops on it, into traces. Only logs are read here.
 
-function readTrace(content, name) {
+/** @param code gives the Java code of the page, which reads all traces */
+async function readTrace(content, name, code) {
     const lines = content.trimStart();
     if (/^\{[^\n]*"format"\s*:\s*"quorate-log"/.test(lines)) {
         return readLog(lines, name);
     }
-    let json;
-    try {
-        json = JSON.parse(lines, (key, value) => value?.["#tup"] ?? value);
-    } catch (e) {
-        throw new Error(`${name} is not a trace: it is not JSON (${e.message}).`);
+    const answer = (await code()).read(lines, name);
+    if (answer.startsWith(`${name}:`)) {
+        throw new Error(answer);
     }
-    const trace = isObject(json) && Array.isArray(json.states) ? json : readTlc(json, name);
-    return checked({...trace, "#meta": {description: "", ...trace["#meta"], name}}, name);
+    const trace = JSON.parse(answer);
+    return inOurTerms({...trace, "#meta": {...trace["#meta"], name}});
 }
 
 /** A trace in the data of the page. */
@@ -21,44 +19,8 @@ function ownTrace(trace) {
     if (trace.text === undefined) {
         return inOurTerms(trace);
     }
-    const read = readTrace(trace.text, trace.name);
+    const read = readLog(trace.text, trace.name);
     return !trace.isUnexplained ? read : {...read, "#meta": {...read["#meta"], description: "The spec does not explain the last step of this simulation", differsAt: read.states.length - 1}};
-}
-
-function checked(trace, name) {
-    if (trace.states.length === 0) {
-        throw new Error(`${name} has no states.`);
-    }
-    const variables = trace.vars ?? Object.keys(trace.states[0]).filter(key => key[0] !== "#");
-    trace.states.forEach((state, i) => {
-        const missing = variables.find(variable => !isObject(state) || state[variable] === undefined);
-        if (missing !== undefined) {
-            throw new Error(`${name}: state ${i} has no variable ${missing}.`);
-        }
-    });
-    const isState = i => i === undefined || (Number.isInteger(i) && i >= 0 && i < trace.states.length);
-    if (!isState(trace.loop)) {
-        throw new Error(`${name}: the loop leads to state ${text(trace.loop)}, which does not exist.`);
-    }
-    return inOurTerms({...trace, vars: variables.filter(variable => variable !== "event")});
-}
-
-/** TLC numbers the states of a counterexample, and names the action between two of them. */
-function readTlc(json, name) {
-    const states = Array.isArray(json) ? json.map((state, i) => [i + 1, state]) : json?.state ?? json?.counterexample?.state;
-    if (!Array.isArray(states) || !states.every(pair => Array.isArray(pair) && isObject(pair[1]))) {
-        throw new Error(`${name} is not a trace: expected ITF, a counterexample of TLC, or a log of Quorate.`);
-    }
-    const actions = json.action ?? json.counterexample?.action ?? [];
-    const last = Math.max(...states.map(([number]) => number));
-    const back = actions.find(([[from], , [to]]) => from === last && to <= last);
-    return {
-        states: states.sort(([one], [other]) => one - other).map(([number, state]) => {
-            const action = actions.find(([[from], , [to]]) => from === number - 1 && to === number)?.[1];
-            return {"#meta": action && !state.event ? {event: {...action.context, type: action.name}} : {}, ...state};
-        }),
-        ...back && {loop: back[2][0] - 1},
-    };
 }
 
 /** A log has what each event changed. Messages that never arrive are lost in the next step. */
@@ -104,7 +66,10 @@ function readLog(content, name) {
         network = [...network, ...elements(line.sent ?? []).flatMap(sent => elements(sent.to).map(to => ({...sent, to})))];
         return {"#meta": {event: line.event}, nodes: {"#map": [...nodes]}, network: {"#map": [["in flight", network]]}};
     });
-    return checked({"#meta": {spec: header.spec, description: `A log of ${header.nodes.length} nodes`, name}, vars: ["nodes", "network"], states}, name);
+    if (states.length === 0) {
+        throw new Error(`${name} has no states.`);
+    }
+    return {"#meta": {spec: header.spec, description: `A log of ${header.nodes.length} nodes`, name}, vars: ["nodes", "network"], states};
 }
 
 /** Applies the changes of a log line: `#keep` and `#append` change a sequence, `#changes` the fields of a record. */

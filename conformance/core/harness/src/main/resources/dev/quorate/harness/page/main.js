@@ -283,15 +283,21 @@ byId("save").addEventListener("click", () => {
 
 async function openFile(file) {
     byId("problem").hidden = true;
-    const content = await file.text().catch(() => undefined);
-    attempt(() => {
-        if (content === undefined) {
+    try {
+        const content = await file.text().catch(() => {
             throw new Error(`${file.name}: the browser could not read this file. Has it been moved or deleted?`);
-        }
-        const trace = readTrace(content, file.name);
+        });
+        const trace = await readTrace(content, file.name, () => whatIf.code());
         traces.push(trace);
         player.open(trace);
-    });
+    } catch (e) {
+        showProblem(e);
+    }
+}
+
+function showProblem({message}) {
+    byId("problem").textContent = message;
+    byId("problem").hidden = false;
 }
 
 /** Does something with a file, and shows the problem if the file is broken. */
@@ -299,8 +305,7 @@ function attempt(action) {
     try {
         return action();
     } catch (e) {
-        byId("problem").textContent = e.message;
-        byId("problem").hidden = false;
+        showProblem(e);
         return undefined;
     }
 }

@@ -9,10 +9,13 @@ const MESSAGE_FIELDS = {
 
 /** @param trace ITF; a trace of ours stays as it is */
 function inOurTerms(trace) {
-    const {vars, states} = trace;
-    if (vars.includes("nodes") || vars.includes("network")) {
+    const isNamedOnly = ({"#meta": meta}) => Object.keys(meta?.event ?? {}).length <= 1;
+    if (!trace.states.every(isNamedOnly) || (trace["#meta"].spec in DRAWINGS && isMap(trace.states[0].nodes))) {
         return trace;
     }
+    // With a space after its name, no variable is taken for one that the drawings know, such as `nodes` or `up`.
+    const vars = trace.vars.map(name => `${name} `);
+    const states = trace.states.map(state => ({"#meta": state["#meta"], ...Object.fromEntries(trace.vars.map(name => [`${name} `, state[name]]))}));
     const variable = vars.find(name => states.some(state => messagesIn(state[name]).length > 0));
     const adapted = states.map((state, i) => ({
         ...state,
@@ -49,7 +52,7 @@ function asMessage(value) {
 
 /** What happens between two states: a message that is gone has arrived, unless the action says that it is lost. */
 function eventBetween(before, after, vars, variable) {
-    const event = after["#meta"]?.event ?? after.event;
+    const event = after["#meta"]?.event;
     const [name, values] = text(isRecord(event) ? event.type : event).split(/(?=\()(.*)/s);
     const named = {...isRecord(event) && event, ...event && {type: name}, ...values && {label: name + values}};
     const old = messagesIn(before[variable]);

@@ -38,7 +38,7 @@ class Trace {
 
     /** The record of the event that led to state i: its `type`, and mostly a `node`. */
     event(i) {
-        const event = this.states[i]["#meta"]?.event ?? this.states[i].event;
+        const event = this.states[i]["#meta"]?.event;
         return isRecord(event) ? event : {};
     }
 

@@ -56,8 +56,6 @@ function text(value) {
         return "[" + value["#map"].map(([key, result]) => text(key) + " ↦ " + text(result)).join(", ") + "]";
     } else if ("#bigint" in value) {
         return String(value["#bigint"]);
-    } else if ("#tup" in value) {
-        return text(value["#tup"]);
     } else if ("#unserializable" in value) {
         return String(value["#unserializable"]);
     }

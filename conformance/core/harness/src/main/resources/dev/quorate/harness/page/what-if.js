@@ -144,9 +144,17 @@ class WhatIf extends EventTarget {
         this.section.hidden = !this.isPossible;
     }
 
+    /** The Java code, which is unpacked when it is first needed. */
+    async code() {
+        if (!this.#compressed) {
+            throw new Error("This page has no Java code to read a trace. Write a page for it with quorate show --html.");
+        }
+        return this.#loading ??= load(this.#compressed);
+    }
+
     /** Loads the code, and lets it begin with the recorded trace or a new cluster. Returns what is wrong. */
     async #begin(size) {
-        this.#code = await (this.#loading ??= load(this.#compressed));
+        this.#code = await this.code();
         if (this.#begun?.size !== size) {
             const meta = this.#recorded["#meta"];
             if (this.limit) {

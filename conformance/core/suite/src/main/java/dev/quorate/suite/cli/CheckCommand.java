@@ -1,7 +1,10 @@
 package dev.quorate.suite.cli;
 
+import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.check.ResultCache;
+import dev.quorate.checker.folder.Variation;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
@@ -14,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -39,6 +43,9 @@ import picocli.CommandLine.Spec;
 final class CheckCommand implements Callable<Integer>, ClaimDecider {
     @Mixin
     private Inputs inputs;
+
+    @Mixin
+    private SearchOptions search;
 
     @ArgGroup(exclusive = false, heading = "%nFor DIR, a folder of specs that were written for plain TLC:%n")
     private FolderOptions folder = new FolderOptions();
@@ -70,15 +77,15 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
         folder.checkOptions(command);
         List<Path> files = inputs.files();
         if (!files.isEmpty()) {
-            UnusedOptions.refuse(command, "on a folder of specs", "--size", "--write-traces");
+            UnusedOptions.note(command, "on a folder of specs", "--size", "--write-traces");
             return distributor.with(
-                    inputs.output(), folder.isFresh(), () -> folder.check(files, inputs, report, distributor));
+                    inputs.output(), inputs.isFresh(), () -> folder.check(files, inputs, search, report, distributor));
         }
-        folder.checkNotGiven(distributor.isGiven());
+        folder.checkNotGiven();
+        Variation variation = search.variation(files);
         Catalog catalog = inputs.namedCatalog();
         if (writeTraces) {
-            UnusedOptions.refuse(
-                    command, "with --write-traces", "--engine", "--json", "--output", "--report", "--shard");
+            UnusedOptions.note(command, "with --write-traces", "--engine", "--json", "--output", "--report", "--shard");
             if (inputs.areOfRelease()) {
                 throw new BadInputException("--write-traces would change this release; use a clone, or --home");
             }
@@ -86,12 +93,18 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
         }
         Console console = new Console();
         List<Model> models = inputs.shard().of(inputs.models(catalog), console);
-        CodeChecks checks =
-                new CodeChecks(distributor.in(inputs.checks(catalog).together(models.size())), inputs.traces());
+        Checks checks = search.in(distributor.in(inputs.checks(catalog).together(models.size())), inputs);
+        search.checkGraph(models.size(), !distributor.isGiven() && checks.usesBundledTlc());
+        CodeChecks code = new CodeChecks(checks, inputs.traces());
+        ResultCache cache =
+                distributor.isGiven() || search.writesGraph() ? inputs.cache(checks, false) : inputs.cache(checks);
+        BiFunction<Model, Consumer<String>, ModelOutcome> check = (model, progress) -> variation.equals(Variation.NONE)
+                ? code.cached(cache, model, "", () -> code.check(model, progress))
+                : variation.check(model, checks, progress);
         Results results = distributor.with(
                 inputs.output(),
-                folder.isFresh(),
-                () -> new ModelTasks(models, distributor.noted(checks::check), console)
+                inputs.isFresh(),
+                () -> new ModelTasks(models, distributor.noted(check), console)
                         .adding(ResultOf::checked)
                         .run(distributor.isGiven() ? 1 : ParallelTasks.CORES));
         inputs.json().write("check", results);

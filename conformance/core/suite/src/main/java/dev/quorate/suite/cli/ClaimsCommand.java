@@ -62,12 +62,12 @@ final class ClaimsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         json.check();
-        UnusedOptions.refuse(command, "on claims; name the library in quorate.yaml", "--library");
+        UnusedOptions.note(command, "on claims; name the library in quorate.yaml", "--library");
         List<Claim> claims = Claims.read(home.claims()).select(names);
         // Reports bad input before the long work starts.
         claims.forEach(this::decider);
         if (list) {
-            UnusedOptions.refuse(command, "with --list", "--json");
+            UnusedOptions.note(command, "with --list", "--json");
             claims.forEach(this::describe);
             console.line("claims: %d", claims.size());
             return 0;

@@ -1,10 +1,12 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.trace.Traces;
+import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.MachineBinding;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -30,7 +33,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         customSynopsis = {
             "quorate conform [OPTIONS] [SPEC[/MODEL]...]",
-            "       quorate conform [--json FILE] TRACE...",
+            "       quorate conform [--json FILE] [MODEL] TRACE...",
             "       quorate conform [OPTIONS] SPEC LOG..."
         },
         description = "Compare Java code with its spec, step by step; or a log with its spec.",
@@ -38,6 +41,7 @@ import picocli.CommandLine.Spec;
             "",
             "With specs or models: compares the Java code with every transition of the spec.",
             "With traces, or folders of traces: checks that the Java code follows them.",
+            "A trace of TLC, Quint or Apalache needs its MODEL: a name, or a .cfg file.",
             "With logs: checks that a running system has behaved as SPEC allows. Several",
             "logs, one per process, are merged by their vector clocks.",
             "Logs are always checked by the compiler, not by the TLC of --tla2tools."
@@ -54,6 +58,13 @@ final class ConformCommand implements Callable<Integer> {
         inputs.json().check();
         List<String> names = inputs.selectors();
         List<Path> paths = names.stream().map(Path::of).toList();
+        if (ModelTraces.fits(names)) {
+            UnusedOptions.allowOnly(command, "with traces", "--json", "--home", "--library");
+            ModelTraces model = ModelTraces.of(inputs.run().home(), names.getFirst());
+            return traces(
+                    paths.subList(1, paths.size()),
+                    file -> ResultOf.replay(model.read(file), file, Escaped.shell(names.getFirst()) + " "));
+        }
         if (!inputs.run().home().isGiven()) {
             names.stream()
                     .limit(1)
@@ -61,15 +72,15 @@ final class ConformCommand implements Callable<Integer> {
                     .forEach(Home::refuseUsersSpec);
         }
         if (names.size() > 1 && isSpecOfLogs(names.get(0), names.get(1))) {
-            UnusedOptions.refuse(command, "with logs", "--size", "--output", "--workers", "--engine", "--shard");
-            UnusedOptions.refuse(
+            UnusedOptions.note(command, "with logs", "--size", "--output", "--workers", "--engine", "--shard");
+            UnusedOptions.note(
                     command,
                     "with logs, which only the compiler can check. For more modules, use --library",
                     "--tla2tools");
             return Logs.check(names.get(0), paths.subList(1, paths.size()), inputs.run());
         } else if (!names.isEmpty() && !isName(names.get(0))) {
             UnusedOptions.allowOnly(command, "with traces", "--json");
-            return traces(paths);
+            return traces(paths, ResultOf::replay);
         }
         return models();
     }
@@ -92,12 +103,12 @@ final class ConformCommand implements Callable<Integer> {
         return inputs.catalog().specs().contains(argument);
     }
 
-    private int traces(List<Path> paths) {
+    private int traces(List<Path> paths, Function<Path, Result> replay) {
         Console console = new Console();
         Results results = new Results();
         for (Path file :
                 paths.stream().flatMap(path -> Traces.files(path).stream()).toList()) {
-            Result result = ResultOf.replay(file);
+            Result result = replay.apply(file);
             results.add(result);
             console.print(result, 0);
         }
@@ -117,8 +128,12 @@ final class ConformCommand implements Callable<Integer> {
                 Comparing the Java code with each edge of the spec's state graph. Many edges share a local transition:
                 one event in one state of one node. At a disabled event, which the spec forbids, the code must do nothing.""");
         CodeChecks checks = new CodeChecks(inputs.checks(catalog).together(models.size()), inputs.traces());
-        Results results =
-                new ModelTasks(inputs.shard().of(models, console), checks::conform, console).run(ParallelTasks.CORES);
+        ResultCache cache = inputs.cache(checks.checks());
+        Results results = new ModelTasks(
+                        inputs.shard().of(models, console),
+                        (model, progress) -> checks.verify(cache, model, progress),
+                        console)
+                .run(ParallelTasks.CORES);
         inputs.json().write("conform", results);
         console.line(
                 "conform: %s, %s, %,d divergences, %.1f s",

@@ -3,8 +3,8 @@ package dev.quorate.suite.cli;
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.check.ParallelTasks;
-import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.folder.FolderChecks;
+import dev.quorate.checker.folder.Variation;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Result;
@@ -29,12 +29,8 @@ final class FolderOptions {
                     "Write each result into its configuration, as comments, and list the models in quorate.models. Later runs must find the same.")
     private boolean record;
 
-    @Option(names = "--fresh", description = "Check all models again, even if nothing has changed since the last time.")
-    private boolean fresh;
-
     @Option(
             names = "--tlc-exit",
-            hidden = true,
             description =
                     "Exit with the highest status that TLC has for any of the models: 0 verified, 10 assumption,"
                             + " 11 deadlock, 12 safety, 13 liveness, 14 Assert, 75 or more other errors; but 1 or 3 if TLC would miss that a check has failed or is undecided.")
@@ -64,9 +60,9 @@ final class FolderOptions {
     /** Reports options that do not go together. */
     void checkOptions(CommandSpec command) {
         if (simulate) {
-            UnusedOptions.refuse(command, "with --simulate", "--record", "--accept-view", "--engine", "--workers");
+            UnusedOptions.note(command, "with --simulate", "--record", "--accept-view", "--engine", "--workers");
         } else {
-            UnusedOptions.refuse(command, "without --simulate", "--seed", "--behaviours", "--depth");
+            UnusedOptions.note(command, "without --simulate", "--seed", "--behaviours", "--depth");
         }
     }
 
@@ -83,36 +79,36 @@ final class FolderOptions {
         return tlc.simulating(walks);
     }
 
-    boolean isFresh() {
-        return fresh;
-    }
-
     /** Reports these options if there is no folder. Quorate's own models state their results in comments. */
-    void checkNotGiven(boolean hasCheckpoints) {
-        if (record || (fresh && !hasCheckpoints) || tlcExit || simulate || acceptsView) {
-            throw new BadInputException(
-                    (tlcExit ? "--tlc-exit needs" : "--record, --fresh, --simulate and --accept-view need")
-                            + " a folder of specs, such as  quorate check --record specs");
+    void checkNotGiven() {
+        if (record || tlcExit || simulate || acceptsView) {
+            throw new BadInputException((tlcExit ? "--tlc-exit needs" : "--record, --simulate and --accept-view need")
+                    + " a folder of specs, such as  quorate check --record specs");
         }
     }
 
     /** Checks a folder, prints the results, and returns the exit status. */
-    int check(List<Path> files, Inputs inputs, ReportOption report, Distributor distributor) {
+    int check(List<Path> files, Inputs inputs, SearchOptions search, ReportOption report, Distributor distributor) {
+        Variation variation = search.variation(files);
         if (simulate && distributor.isGiven()) {
             throw new BadInputException("--simulate runs on one machine; give each machine another --seed");
+        } else if (record && !variation.equals(Variation.NONE)) {
+            throw new BadInputException(
+                    "--record cannot be used with --config, --constant or --no-deadlock; write these into the configuration");
         }
         report.check(files);
         inputs.checkOwnFolder(files);
         Console console = new Console();
-        Checks given = distributor.in(inputs.checks(inputs.run().home().library(), added(inputs.tlc())));
+        Checks given =
+                search.in(distributor.in(inputs.checks(inputs.run().home().library(), added(inputs.tlc()))), inputs);
         // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
         // shortest counterexample.
         boolean isShared = given.engine() == Engine.TLC;
         Checks checks = isShared ? given : given.withOneWorker();
-        boolean isCacheUsed =
-                !fresh && !simulate && !tlcExit && !distributor.isGiven() && checks.engine() == Engine.STEPS;
-        Path cached = inputs.output().resolve("checked");
-        FolderChecks specs = new FolderChecks(files, record, checks, own -> new ResultCache(cached, isCacheUsed, own));
+        boolean isCacheUsed = !simulate && !tlcExit && !distributor.isGiven() && !search.writesGraph();
+        FolderChecks specs = new FolderChecks(
+                search.configurations(files), record, variation, checks, own -> inputs.cache(own, isCacheUsed));
+        search.checkGraph(specs.models().size(), !simulate && !distributor.isGiven() && checks.usesBundledTlc());
         Results results = new ModelTasks(
                         inputs.shard().of(specs.models(), console), distributor.noted(specs::check), console)
                 .adding(specs::facts)

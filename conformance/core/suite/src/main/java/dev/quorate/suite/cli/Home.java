@@ -86,7 +86,12 @@ public final class Home {
             names.forEach(Home::refuseUsersSpec);
             new Console().line("Quorate's own specs: %s", names.isEmpty() ? "all" : String.join(", ", names));
         }
-        return catalog();
+        return catalog(names);
+    }
+
+    /** The catalog, with at least the models that these names select. */
+    Catalog catalog(List<String> names) {
+        return Catalog.read(specs(), library(), names);
     }
 
     /** For a command that cannot check a user's spec, and must not check one of ours in its place. */

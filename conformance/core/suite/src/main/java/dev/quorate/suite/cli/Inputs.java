@@ -2,6 +2,7 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.Engine;
+import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Folders;
@@ -59,8 +60,9 @@ public final class Inputs {
     @Option(
             names = "--workers",
             paramLabel = "N",
-            description = "Number of threads for each model. Default: the models that run at a time share the cores.")
-    private Integer workers;
+            description =
+                    "Number of threads for each model. Default, or auto: the models that run at a time share the cores.")
+    private String workers = "auto";
 
     @Option(
             names = "--engine",
@@ -76,6 +78,11 @@ public final class Inputs {
             paramLabel = "K/N",
             description = "Check only one of N shares of the models, such as 3/8. For N jobs of a CI run.")
     private String shard;
+
+    @Option(
+            names = "--fresh",
+            description = "Check everything from the start, even if it has not changed since the last time.")
+    private boolean fresh;
 
     /** The folder of the launcher {@code ./quorate}, which contains the specs and traces. */
     public static Path home() {
@@ -211,14 +218,29 @@ public final class Inputs {
 
     Checks checks(List<Path> library, TlcOptions tlc) {
         if (!tlc.jars().isEmpty() && engine != Engine.TLC) {
-            UnusedOptions.refuse(command, "with --tla2tools, because that TLC searches alone", "--engine");
+            UnusedOptions.note(command, "with --tla2tools, because that TLC searches alone", "--engine");
         }
         Checks checks = new Checks(library, tlc, output, engine);
         if (engine == Engine.BOTH) {
-            UnusedOptions.refuse(command, "with --engine both, which compares the searches of one worker", "--workers");
+            UnusedOptions.note(command, "with --engine both, which compares the searches of one worker", "--workers");
             return checks.byBoth();
         }
         return checks;
+    }
+
+    boolean isFresh() {
+        return fresh;
+    }
+
+    /** The results of earlier runs. A second opinion is never among them. */
+    ResultCache cache(Checks checks, boolean isWanted) {
+        return new ResultCache(
+                output().resolve(ResultCache.FOLDER), isWanted && !fresh && engine == Engine.STEPS, checks);
+    }
+
+    /** The same for a catalog, whose CI checks everything. */
+    ResultCache cache(Checks checks) {
+        return cache(checks, System.getenv("CI") == null);
     }
 
     Path output() {
@@ -251,10 +273,9 @@ public final class Inputs {
     }
 
     TlcOptions tlc() {
-        if (workers == null) {
-            return run.tlc(OptionalInt.empty());
+        if (!workers.matches("auto|[1-9]\\d{0,8}")) {
+            throw new BadInputException("--workers " + workers + ": expected 1 or more, or auto");
         }
-        BadInputException.checkRange("--workers", workers, 1, Long.MAX_VALUE);
-        return run.tlc(OptionalInt.of(workers));
+        return run.tlc(workers.equals("auto") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(workers)));
     }
 }

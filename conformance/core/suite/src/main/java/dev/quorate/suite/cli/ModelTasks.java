@@ -2,7 +2,9 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
@@ -51,7 +53,13 @@ final class ModelTasks {
     /** Checks one model. Several threads may do this at once. */
     Result check(Model model) {
         console.progress(left() + model.id());
-        ModelOutcome outcome = check.apply(model, line -> console.progress(left() + model.id() + ": " + line));
+        ModelOutcome outcome;
+        try {
+            model.requireReadable();
+            outcome = check.apply(model, line -> console.progress(left() + model.id() + ": " + line));
+        } catch (BadInputException e) {
+            return ResultOf.model(ModelOutcome.of(model, TlcResult.invalid(e.getMessage())));
+        }
         done.addAndGet(workOf(model));
         Result result = ResultOf.model(outcome);
         for (var more : facts) {

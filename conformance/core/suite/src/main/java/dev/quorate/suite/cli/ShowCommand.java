@@ -6,10 +6,12 @@ import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Similar;
 import dev.quorate.checker.model.Size;
+import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.log.LogReader;
 import dev.quorate.harness.page.Sources;
 import dev.quorate.harness.page.TracePage;
 import dev.quorate.harness.trace.Delays;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -57,8 +60,8 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
             paramLabel = "NAME",
             description = {
                 "A spec or a model. Default: list everything.",
-                "A trace: a file, or a committed one such as raft/split-vote. With --html, also a log, or a trace of"
-                        + " another tool in ITF or TLC's JSON.",
+                "A trace: a file, or a committed one such as raft/split-vote. It may be ITF of any tool, or a counterexample"
+                        + " of TLC; after its model, it is drawn with nodes and messages. With --html, also a log.",
                 "A scenario: a file NAME.txt, a committed one such as raft-figure-8, or - for standard input.",
                 "A puzzle: a file NAME.txt, or a committed one such as any-log-wins."
             })
@@ -93,10 +96,18 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
     @Spec
     private CommandSpec command;
 
+    private Function<Path, Trace> reader = Itf::read;
+
     @Override
     public Integer call() {
         Console console = new Console();
         Inputs.checkOutput("--html", html, ".html", '<');
+        if (ModelTraces.fits(names) && isModel(names.getFirst()) && namesNoSpec(Path.of(names.get(1)))) {
+            reader = ModelTraces.of(home, names.getFirst())::read;
+            names = names.subList(1, names.size());
+            traces(console);
+            return 0;
+        }
         List<String> played =
                 names.stream().filter(name -> Scenarios.isScenario(name, home)).toList();
         if (!played.isEmpty()
@@ -110,8 +121,8 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
         } else if (!names.isEmpty() && Puzzles.file(names.get(0), home).isPresent()) {
             return puzzle(console).exitStatus();
         } else if (!names.isEmpty() && Scenarios.isScenario(names.get(0), home)) {
-            UnusedOptions.refuse(command, "on a scenario", "--solution");
-            UnusedOptions.refuse(command, "on a scenario; --trace saves it as a trace", "--steps", "--delays");
+            UnusedOptions.note(command, "on a scenario", "--solution");
+            UnusedOptions.note(command, "on a scenario; --trace saves it as a trace", "--steps", "--delays");
             return scenarios.play(names, html, home, console).exitStatus();
         } else if (names.isEmpty()
                 || (trace(names.get(0)).isEmpty() && selectors().contains(names.get(0)))) {
@@ -130,7 +141,7 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
         if (html == null) {
             puzzles.print(puzzle, names.get(0), console);
         } else {
-            UnusedOptions.refuse(command, "with --html; the page has a button for it", "--solution");
+            UnusedOptions.note(command, "with --html; the page has a button for it", "--solution");
             AtomicFile.write(html, puzzle.page(pages(), Inputs.home()));
             console.line("%s: open it in a browser", html);
         }
@@ -147,17 +158,17 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
     }
 
     private void traces(Console console) {
-        UnusedOptions.refuse(command, "on a trace", "--record", "--tlc", "--trace", "--solution");
+        UnusedOptions.note(command, "on a trace", "--record", "--tlc", "--trace", "--solution");
         if (html != null) {
-            UnusedOptions.refuse(command, "with --html", "--steps", "--delays");
+            UnusedOptions.note(command, "with --html", "--steps", "--delays");
             write(console);
         } else if (delays) {
-            UnusedOptions.refuse(command, "with --delays", "--steps");
+            UnusedOptions.note(command, "with --delays", "--steps");
             Delays counted = counted();
             console.line("%s: %s applies the request in state %d", words(counted), counted.node(), counted.state());
         } else {
             for (String name : names) {
-                Trace trace = Itf.read(file(name));
+                Trace trace = reader.apply(file(name));
                 (steps ? Narrative.of(name, trace) : FlowFigure.of(name, trace)).forEach(console::text);
             }
         }
@@ -171,13 +182,27 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
             Path file = file(name);
             String title = titleOf(name, titles);
             titles.add(title);
-            ForeignTrace.read(file)
-                    .ifPresentOrElse(
-                            text -> others.put(title, new TracePage.Other(text, false)),
-                            () -> traces.put(title, Itf.read(file)));
+            if (isLog(file)) {
+                others.put(title, new TracePage.Other(TextFile.read(file), false));
+            } else {
+                traces.put(title, reader.apply(file));
+            }
         }
         AtomicFile.write(html, pages().of(traces, others));
         console.line("%s: open it in a browser", html);
+    }
+
+    /** @throws BadInputException if it is a log with an invalid line */
+    private static boolean isLog(Path file) {
+        if (!TextFile.read(file).lines().findFirst().orElse("").contains("\"quorate-log\"")) {
+            return false;
+        }
+        try (LogReader log = LogReader.open(file, false)) {
+            while (log.next().isPresent()) {
+                // An invalid line throws.
+            }
+        }
+        return true;
     }
 
     /** What a page calls a trace or a scenario. It leaves out the folder of a file, because pages are shared. */
@@ -205,7 +230,7 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
             throw new BadInputException("--delays takes one trace, found " + names.size());
         }
         String name = names.get(0);
-        return Delays.of(Itf.read(file(name)), name);
+        return Delays.of(reader.apply(file(name)), name);
     }
 
     private static String words(Delays counted) {
@@ -223,6 +248,15 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
         return trace(name)
                 .orElseThrow(() -> new BadInputException(
                         "there is no trace, scenario or spec " + name + similar(name) + "; `quorate show` lists them"));
+    }
+
+    /** A model may have the name of a committed trace, which is shown beside others of ours. */
+    private static boolean namesNoSpec(Path file) {
+        return !isLog(file) && Itf.read(file).header().spec().isEmpty();
+    }
+
+    private boolean isModel(String name) {
+        return name.endsWith(".cfg") || selectors().contains(name);
     }
 
     /** The names of all specs and models. */

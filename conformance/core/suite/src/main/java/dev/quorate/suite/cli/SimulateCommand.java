@@ -158,7 +158,7 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
             added().get().check(command);
             return added().get().run(spec, options(), Optional.ofNullable(log), Optional.ofNullable(history), json);
         } else if (run != null) {
-            UnusedOptions.refuse(command, "with --run", "--steps");
+            UnusedOptions.note(command, "with --run", "--steps");
         }
         return simulate(binding(spec));
     }
@@ -167,7 +167,7 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
         UnusedOptions.allowOnly(
                 command, "with --walk", "--walk", "--nodes", "--seed", "--steps", "--run-steps", "--run", "--json");
         if (run != null) {
-            UnusedOptions.refuse(command, "with --run", "--steps");
+            UnusedOptions.note(command, "with --run", "--steps");
         }
         Options options = options();
         // Some properties look at every majority.
@@ -182,7 +182,7 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
 
     @Override
     public Finding find(Consumer<String> progress) {
-        UnusedOptions.refuse(command, "in a claim", "--walk");
+        UnusedOptions.note(command, "in a claim", "--walk");
         Simulated simulated = simulated(options(), progress);
         return new Finding(simulated.finding(), simulated.status() == Status.UNDECIDED);
     }

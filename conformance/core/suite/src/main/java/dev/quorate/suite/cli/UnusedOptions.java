@@ -1,32 +1,41 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Progress;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Refuses options that would have no effect. Otherwise a user would believe that they had one. */
+/** Says that an option has no effect. That is no error, unless it asks for a check or for a file. */
 public final class UnusedOptions {
+    private static final Set<String> REQUESTS = Set.of(
+            "--consistency --engine --history --html --json --log --record --report --save --tla2tools --tlc --trace --walk --write-traces"
+                    .split(" "));
+
     private UnusedOptions() {}
 
     /**
-     * Refuses options that the user has given.
+     * Notes those of some options that the user has given.
      *
      * @param when ends the sentence "--size has no effect"
      */
-    public static void refuse(CommandSpec command, String when, String... options) {
+    public static void note(CommandSpec command, String when, String... options) {
         for (String option : options) {
-            if (command.commandLine().getParseResult().hasMatchedOption(option)) {
-                throw new BadInputException(option + " has no effect " + when);
+            if (!command.commandLine().getParseResult().hasMatchedOption(option)) {
+                continue;
+            } else if (REQUESTS.contains(option)) {
+                throw new BadInputException(option + " cannot be used " + when);
             }
+            Console.error(Progress.NOTE + option + " has no effect " + when);
         }
     }
 
-    /** Refuses all options that the user has given, except for these. */
+    /** The same for all options that the user has given, except for these. */
     static void allowOnly(CommandSpec command, String when, String... options) {
         for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
             if (!List.of(options).contains(given.longestName())) {
-                refuse(command, when, given.longestName());
+                note(command, when, given.longestName());
             }
         }
     }

@@ -33,7 +33,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Checks all specs, and the Java code against them. Each {@link Part} may add checks. */
 @Command(
@@ -53,9 +52,6 @@ final class VerifyCommand implements Callable<Integer> {
     @Mixin
     private Inputs inputs;
 
-    @Option(names = "--fresh", description = "Check everything again, even if it has not changed since the last time.")
-    private boolean fresh;
-
     @Mixin
     private ReportOption report;
 
@@ -73,8 +69,7 @@ final class VerifyCommand implements Callable<Integer> {
                 .sorted(Comparator.comparingInt(VerifyCommand::rank))
                 .toList();
         Checks checks = inputs.checks(catalog).together(models.size());
-        boolean isCacheUsed = !fresh && checks.engine() == Engine.STEPS && System.getenv("CI") == null;
-        ResultCache cache = new ResultCache(inputs.output().resolve("checked"), isCacheUsed, checks);
+        ResultCache cache = inputs.cache(checks);
         console.line(
                 "Checking the specs, and the Java code against them. Models: %d. Specs: %d, with code for %d.",
                 models.size(),
@@ -98,7 +93,7 @@ final class VerifyCommand implements Callable<Integer> {
                 models,
                 (model, progress) -> confirmed.contains(model)
                         ? code.cached(cache, model, "confirmed", () -> confirm(code, model, progress))
-                        : code.cached(cache, model, "", () -> code.verify(model, progress)),
+                        : code.verify(cache, model, progress),
                 console);
         List<Supplier<List<Result>>> tasks = new ArrayList<>();
         models.forEach(model -> tasks.add(() -> List.of(modelTasks.check(model))));

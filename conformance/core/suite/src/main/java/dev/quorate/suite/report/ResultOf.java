@@ -1,6 +1,7 @@
 package dev.quorate.suite.report;
 
 import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcResult;
@@ -164,7 +165,20 @@ public final class ResultOf {
 
     /** Replays a trace on the Java code. */
     public static Result replay(Path file) {
-        Trace trace = Itf.read(file);
+        return replay(Itf.read(file), file, "");
+    }
+
+    /**
+     * The same for a trace that has been read from this file.
+     *
+     * @param model the word that a command needs before the file, with a space; or nothing
+     */
+    public static Result replay(Trace trace, Path file, String model) {
+        if (trace.header().spec().isEmpty()) {
+            throw new BadInputException(
+                    file + ": this trace names no spec. Name its model first, as in  quorate conform raft/small "
+                            + Escaped.shell(file));
+        }
         Replay replay = Replay.of(trace, file.toString());
         boolean passed = replay.isAsExpected(trace);
         String spec = trace.header().spec();
@@ -187,8 +201,8 @@ public final class ResultOf {
                 passed
                         ? List.of()
                         : List.of(explain(trace, replay)
-                                .repeat("quorate conform " + Escaped.shell(file))
-                                .trace(file, "quorate show")
+                                .repeat("quorate conform " + model + Escaped.shell(file))
+                                .trace(file, ("quorate show " + model).strip())
                                 .toString()));
     }
 

@@ -33,7 +33,7 @@ final class ReplicasOption implements AddedSimulation {
 
     @Override
     public void check(CommandSpec command) {
-        UnusedOptions.refuse(command, "with --replicas", "--consistency", "--reads", "--run-steps");
+        UnusedOptions.note(command, "with --replicas", "--consistency", "--reads", "--run-steps");
     }
 
     @Override

@@ -107,7 +107,7 @@ final class TortureCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         inputs.json().check();
-        UnusedOptions.refuse(command, "here, because only the compiler can check logs", "--tla2tools");
+        UnusedOptions.note(command, "here, because only the compiler can check logs", "--tla2tools");
         BadInputException.checkRange("--seconds", seconds, 1, MAX_SECONDS);
         BadInputException.checkRange("--servers", servers, 2, 7);
         BadInputException.checkRange("--clients", clients, 1, 64);

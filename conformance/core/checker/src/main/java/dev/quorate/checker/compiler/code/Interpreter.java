@@ -91,7 +91,7 @@ final class Interpreter {
                 Arrays.fill(frame, node.region.start(), node.region.end(), 0);
                 yield value(operands[0]);
             }
-            case EMIT -> machine.emit();
+            case EMIT -> machine.emit(node.number);
             case COVER -> {
                 int before = machine.emitted;
                 int goesOn = value(operands[0]);

@@ -23,6 +23,7 @@ public final class Machine {
     private final int size;
     private BooleanSupplier listener = () -> true;
     private int depth;
+    private int action;
 
     /** Why the last argument that has no value has failed. */
     private @Nullable Failure deferred;
@@ -80,6 +81,11 @@ public final class Machine {
         return frame[size + 1 + variable];
     }
 
+    /** The number that the last successor was {@linkplain Term#emit reported} with. */
+    public int action() {
+        return action;
+    }
+
     /** Gives a variable of the next state another form of the same value. */
     public void settle(int variable, int value) {
         frame[size + 1 + variable] = value;
@@ -118,7 +124,8 @@ public final class Machine {
         }
     }
 
-    int emit() {
+    int emit(int number) {
+        action = number;
         emitted++;
         return Values.bool(listener.getAsBoolean());
     }

@@ -115,7 +115,7 @@ final class MethodWriter {
                 empty(node.region.start(), node.region.end());
                 value(operands[0]);
             }
-            case EMIT -> call(code.aload(MACHINE), Machine.class, "emit");
+            case EMIT -> call(code.aload(MACHINE).loadConstant(node.number), Machine.class, "emit");
             case ONCE -> value(operands[0]);
             case COVER -> cover(node);
             case CELL -> {

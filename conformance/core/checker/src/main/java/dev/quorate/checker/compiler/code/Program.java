@@ -87,6 +87,11 @@ public final class Program {
         return covered[action];
     }
 
+    /** Notes an action that has led to a successor in an earlier run. */
+    public void setCovered(int action) {
+        covered[action] = true;
+    }
+
     /** The index of a slot; -1 if the program does not read it. */
     int indexOf(Slot slot) {
         return linker.knownIndexOf(slot);

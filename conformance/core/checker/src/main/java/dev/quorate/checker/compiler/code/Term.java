@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 public final class Term {
     public static final Term TRUE = constant(Values.TRUE);
     public static final Term FALSE = constant(Values.FALSE);
-    public static final Term EMIT = new Term(Op.EMIT, 0, null, List.of(Slot.EMITS), List.of(), Place.NOWHERE);
+    public static final Term EMIT = emit(0);
 
     /** A longer conjunction or disjunction is nested, so that it can be split into methods. */
     private static final int WIDEST = 12;
 
     final Op op;
 
-    /** The value of a constant, or the number of a covered action. */
+    /** The value of a constant, or the number of an action. */
     final int number;
 
     /** A {@link Primitive}, a {@link Host} or a {@link Routine}. */
@@ -266,6 +266,11 @@ public final class Term {
      */
     public static Term fresh(List<Slot> variables, Term action, boolean assignsOthers) {
         return new Term(Op.FRESH, assignsOthers ? 1 : 0, null, variables, List.of(action), Place.NOWHERE);
+    }
+
+    /** Reports a successor, as one of the action with this number. */
+    public static Term emit(int action) {
+        return new Term(Op.EMIT, action, null, List.of(Slot.EMITS), List.of(), Place.NOWHERE);
     }
 
     public static Term cover(int action, Term body) {

@@ -13,7 +13,8 @@ public final class Behaviours {
     private final Spec spec;
     private final Temporal formulas;
     private final List<Action> init = new ArrayList<>();
-    private final List<Action> next = new ArrayList<>();
+    private Optional<Meaning> nextFormula;
+    private final Action next;
     private final List<Meaning> temporal = new ArrayList<>();
 
     /** @throws dev.quorate.checker.model.BadInputException if the configuration does not say what they are */
@@ -22,11 +23,12 @@ public final class Behaviours {
         formulas = new Temporal(spec.translator, spec.step);
         Configuration configuration = spec.configuration;
         configuration.one("INIT").ifPresent(name -> init.add(spec.predicate(name)));
-        configuration.one("NEXT").ifPresent(name -> next.add(spec.action(name, List.of())));
-        if (specification().isPresent() && init.size() + next.size() > 0) {
+        nextFormula = configuration.one("NEXT").map(name -> spec.meaning(name, List.of()));
+        if (specification().isPresent() && (!init.isEmpty() || hasNext())) {
             throw configuration.error("it has both a SPECIFICATION and an INIT or a NEXT");
         }
         specification().ifPresent(formula -> formulas.conjuncts(formula).forEach(this::add));
+        next = nextFormula.map(spec.actions::of).orElse(new Action.Test(Term.FALSE));
         if (init.isEmpty() && (spec.variables().size() > 0 || hasNext())) {
             throw configuration.error(
                     "there is no initial predicate: it needs INIT and NEXT, or a SPECIFICATION such as Init /\\ [][Next]_vars");
@@ -48,7 +50,7 @@ public final class Behaviours {
                 throw spec.configuration.error(
                         "the SPECIFICATION has two conjuncts [][A]_v; as for TLC, combine their actions into one");
             }
-            next.add(spec.actions.of(square.argument(0)));
+            nextFormula = Optional.of(square.argument(0));
         } else if (formulas.isTemporal(conjunct)) {
             temporal.add(conjunct);
         } else {
@@ -62,11 +64,15 @@ public final class Behaviours {
     }
 
     public boolean hasNext() {
-        return !next.isEmpty();
+        return nextFormula.isPresent();
     }
 
     public Action next() {
-        return hasNext() ? next.getFirst() : new Action.Test(Term.FALSE);
+        return next;
+    }
+
+    Optional<Meaning> nextFormula() {
+        return nextFormula;
     }
 
     /** The other conjuncts, which are usually fairness. */

@@ -11,13 +11,15 @@ import java.util.function.IntPredicate;
 
 /** Numbers the named actions of a next-state relation, and tells which of them took part in no step. */
 public final class Coverage {
+    final Disjuncts disjuncts;
     private final Action next;
 
     /** By body, so that an action counts as one in all instances of its module. */
     private final IdentityHashMap<Expression, Integer> numbers = new IdentityHashMap<>();
 
-    Coverage(Action next) {
-        this.next = next;
+    Coverage(Behaviours behaviours) {
+        next = behaviours.next();
+        disjuncts = new Disjuncts(behaviours);
     }
 
     public int size() {

@@ -88,10 +88,10 @@ final class Generator {
             when each.isExists() ->
                 Term.all(each.slot(), each.set(), generate(each.body(), then, before), each.place());
             case Quantifier all -> forAll(all, then, before);
-            case Named named -> {
-                Term body = generate(named.body(), then, before);
-                yield coverage == null ? body : coverage.noting(named, body);
-            }
+            case Named named ->
+                coverage == null
+                        ? generate(named.body(), then, before)
+                        : coverage.noting(named, generate(named.body(), coverage.disjuncts.after(named, then), before));
             case Recursion recursion -> recursion(recursion, then, before);
             case Composition(List<Slot> between, Action first, Action second) ->
                 Term.fresh(between, generate(first, generate(second, then, before), Assigned.NOTHING), true);
@@ -166,7 +166,15 @@ final class Generator {
     }
 
     private boolean isTest(Action action, Assigned before) {
-        return before.surely().containsAll(effectOf(action).perhaps());
+        boolean repeats =
+                translator.repeatsSteps && variables != null && !before.surely().containsAll(variables);
+        return before.surely().containsAll(effectOf(action).perhaps()) && !(repeats && hasAlternatives(action));
+    }
+
+    private static boolean hasAlternatives(Action action) {
+        return action instanceof Or
+                || (action instanceof Quantifier each && each.isExists())
+                || action.parts().stream().anyMatch(Generator::hasAlternatives);
     }
 
     /** What an action assigns if nothing has a value yet. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The files of a model. It reads them, and turns places back into lines of the author's files. */
 public final class Source {
@@ -36,6 +37,11 @@ public final class Source {
 
     public Source(Model model, List<Path> library) {
         this(model.module(), model.file(), model.text(), library);
+    }
+
+    /** The texts of the modules and of the configuration, as they were read. */
+    public String text() {
+        return new TreeMap<>(texts.all()) + configuration.text();
     }
 
     public ModuleFiles files() {

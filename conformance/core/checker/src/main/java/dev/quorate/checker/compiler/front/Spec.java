@@ -70,6 +70,11 @@ public final class Spec {
         return ranks;
     }
 
+    /** From now on, a step is generated as often as TLC generates it: once for each way in which its guards hold. */
+    public void repeatStepsAsTlc() {
+        translator.repeatsSteps = true;
+    }
+
     /** The values of the thread that translates. */
     public Values values() {
         return translator.values;

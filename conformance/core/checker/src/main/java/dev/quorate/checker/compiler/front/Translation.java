@@ -82,9 +82,9 @@ public final class Translation {
         temporal = new Temporal(translator, spec.step);
         behaviours = new Behaviours(spec);
         Configuration configuration = spec.configuration;
-        coverage = new Coverage(behaviours.next());
+        coverage = new Coverage(behaviours);
         roots.put(Root.INIT, spec.successors(behaviours.init()));
-        roots.put(Root.NEXT, Generator.forStates(translator, coverage).generate(behaviours.next(), Term.EMIT));
+        roots.put(Root.NEXT, Generator.forStates(translator, coverage).generate(behaviours.next(), Disjuncts.UNNAMED));
         if (configuration.one("SPECIFICATION").isEmpty() && reads(Slot.TEMPORAL)) {
             throw configuration.error("INIT or NEXT names a temporal formula; write SPECIFICATION in place of both");
         }
@@ -127,6 +127,11 @@ public final class Translation {
 
     public Coverage coverage() {
         return coverage;
+    }
+
+    /** The actions, by the numbers that their steps are reported with. */
+    public List<Disjuncts.Label> actions() {
+        return coverage.disjuncts.labels();
     }
 
     /** Its roots are in the order of {@link Root}. */

@@ -49,6 +49,9 @@ final class Translator {
     /** Whether an action keeps the arm of an IF that a constant condition rules out. */
     boolean keepsAllArms;
 
+    /** Whether a guard that holds in several ways repeats its step. That changes only the number of generated states. */
+    boolean repeatsSteps;
+
     private int depth;
 
     Translator(

@@ -27,7 +27,10 @@ final class Block {
     /** The successors that the worker had generated for this block, up to this one. */
     static final int GENERATED = 4;
 
-    static final int STATE = 5;
+    /** The number of the action that leads to it. */
+    static final int ACTION = 5;
+
+    static final int STATE = 6;
 
     /** The problem of each suspect candidate, in their order. */
     final Queue<Problem> suspicions = new ArrayDeque<>();
@@ -38,6 +41,9 @@ final class Block {
     int[] candidates;
     int size;
     int generated;
+
+    /** The same for each action. */
+    final int[] generatedBy;
 
     /** Where the search ends, unless it does at a candidate. */
     @Nullable
@@ -52,7 +58,8 @@ final class Block {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Ending(Problem problem, long state, int @Nullable [] last) {}
 
-    Block(int variables) {
+    Block(int variables, int actions) {
+        generatedBy = new int[actions];
         stride = STATE + variables;
         candidates = new int[prints.length * stride];
     }
@@ -61,6 +68,7 @@ final class Block {
         first = firstState;
         size = 0;
         generated = 0;
+        Arrays.fill(generatedBy, 0);
         ending = null;
         suspicions.clear();
     }

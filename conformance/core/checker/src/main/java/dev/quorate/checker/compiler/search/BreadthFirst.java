@@ -11,6 +11,9 @@ import dev.quorate.checker.compiler.values.Heap;
 import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.tlc.TimeLimit;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Searches all states, level by level, in the order of TLC with one worker. So it finds the same states and a shortest
  * counterexample, however many workers it has itself.
  */
-final class BreadthFirst {
+final class BreadthFirst implements Checkpoints.Saved {
     final Graph graph;
     final Program program;
 
@@ -49,8 +52,18 @@ final class BreadthFirst {
     /** Whether one worker must do the next round alone. */
     private boolean mustBeAlone;
 
+    /** When the progress was last reported, and the distinct states then. */
+    private long reportedAt = System.nanoTime();
+
+    private long reported;
+
     BreadthFirst(
-            Translation model, @Nullable Group group, Options options, Memory memory, @Nullable Observer observer) {
+            Translation model,
+            @Nullable Group group,
+            Options options,
+            Memory memory,
+            @Nullable Observer observer,
+            @Nullable GraphFile file) {
         this.model = model;
         this.group = group;
         this.options = options;
@@ -60,11 +73,11 @@ final class BreadthFirst {
         surroundings = model.spec().surroundings();
         isSequential = model.isSequential();
         program = model.program(options.checksAll() ? Program.Mode.COMPILED : Program.Mode.TIERED);
-        graph = new Graph(model, group != null, memory.disk, memory.bytes(), this::makeRoomFor);
+        graph = new Graph(model, group != null, memory.disk, memory.bytes(), this::makeRoomFor, file);
         selfCheck = new SelfCheck(model, program);
         cycles = new Cycles(model, graph, options);
         progress = new Progress(options.progress());
-        workers.add(new Worker(model, program, group, model.spec().values(), graph.seen, observer));
+        workers.add(new Worker(model, program, group, model.spec().values(), graph, observer));
         surroundings.watch(this::figures, this::path);
     }
 
@@ -97,17 +110,24 @@ final class BreadthFirst {
     }
 
     /** Searches up to the first problem. */
-    Optional<Found> run() {
-        expandAlone(new int[graph.states.width()], 0, 0);
-        next = 0;
+    Optional<Found> run(Optional<Checkpoints> checkpoints) {
+        if (checkpoints.isEmpty() || !checkpoints.get().resume(this)) {
+            expandAlone(new int[graph.states.width()], 0, 0);
+            next = 0;
+        }
+        options.extras().listener().accept(statistics());
         LivenessSchedule schedule = new LivenessSchedule(options.livenessAfter());
         try (Crew crew = new Crew()) {
-            for (int level = 1; goesOn() && next < graph.states.size(); level++) {
-                long end = graph.states.size();
-                graph.beginLevel();
+            while (goesOn() && next < graph.states.size()) {
+                if (next == graph.endOfLevel()) {
+                    graph.beginLevel();
+                }
+                int level = graph.level();
+                long end = graph.endOfLevel();
                 // The initial states have no steps yet.
                 boolean isDue = schedule.isDue(end, level) && level > 1;
                 while (goesOn() && next < end) {
+                    checkpoints.filter(_ -> !surroundings.hasReadMachine()).ifPresent(file -> file.saveIfDue(this));
                     // The graph may be infinite. A fair cycle in a part of it is one in the whole.
                     Optional<Found> cycle = isDue ? cycles.find() : Optional.empty();
                     if (cycle.isPresent()) {
@@ -131,22 +151,63 @@ final class BreadthFirst {
         return graph.ending() == null && !surroundings.isExiting() && graph.states.size() <= options.mostStates();
     }
 
-    private Found found(Ending ending) {
+    /** The way to a state after the search. The spec prints nothing meanwhile. */
+    List<int[]> silentPathTo(long state) {
         surroundings.setMuted(true);
         model.spec().values().popTo(0);
-        List<int[]> trace = pathTo(ending.state());
+        List<int[]> path = pathTo(state);
         surroundings.setMuted(false);
+        return path;
+    }
+
+    private Found found(Ending ending) {
+        List<int[]> trace = silentPathTo(ending.state());
         if (ending.last() != null) {
             trace.add(ending.last());
         }
         return new Found(ending.problem(), trace, ending.last() != null);
     }
 
+    Statistics statistics() {
+        return graph.statistics(next);
+    }
+
+    private String progress() {
+        Statistics now = statistics();
+        options.extras().listener().accept(now);
+        double rate = (now.distinct() - reported) * 1e9 / (System.nanoTime() - reportedAt);
+        reported = now.distinct();
+        reportedAt = System.nanoTime();
+        return String.format(
+                "depth %d, %,d distinct states, %,d in the queue, %,.0f new per second",
+                now.depth(), now.distinct(), now.queue(), rate);
+    }
+
+    @Override
+    public void save(DataOutput out) throws IOException {
+        out.writeLong(next);
+        for (int action = 0; action < model.coverage().size(); action++) {
+            out.writeBoolean(program.isCovered(action));
+        }
+        graph.save(out);
+    }
+
+    @Override
+    public void load(DataInput in) throws IOException {
+        next = in.readLong();
+        for (int action = 0; action < model.coverage().size(); action++) {
+            if (in.readBoolean()) {
+                program.setCovered(action);
+            }
+        }
+        graph.load(in, this::makeRoom);
+        reported = graph.states.size();
+    }
+
     /** Expands some of the next states. */
     private void expand(Crew crew, int level, long endOfLevel) {
         TimeLimit.check();
-        progress.report(
-                () -> String.format("%,d states generated, %,d distinct", graph.generated(), graph.states.size()));
+        progress.report(this::progress);
         makeRoom();
         if (next > 4 * lastRetry) {
             lastRetry = next;
@@ -164,10 +225,10 @@ final class BreadthFirst {
             next++;
             return;
         }
-        Round round = new Round(graph.states, next, count, level, graph::enter, spare);
+        Round round = new Round(next, count, level, graph, spare);
         int size = Math.min(threads(), (round.blocks() + 1) / 2);
         while (workers.size() < size) {
-            workers.add(new Worker(model, program, group, heap.newValues(), graph.seen, null));
+            workers.add(new Worker(model, program, group, heap.newValues(), graph, null));
         }
         heap.setShared(size > 1);
         crew.run(size, number -> round.work(workers.get(number)));
@@ -183,7 +244,7 @@ final class BreadthFirst {
     }
 
     private int threads() {
-        if (observer != null || mustBeAlone) {
+        if (observer != null || graph.file != null || mustBeAlone) {
             mustBeAlone = false;
             return 1;
         }
@@ -192,7 +253,7 @@ final class BreadthFirst {
 
     /** Expands one state, and enters its successors as they come. */
     private void expandAlone(int[] page, int offset, int level) {
-        Block block = spare.isEmpty() ? new Block(graph.states.width()) : spare.pop();
+        Block block = spare.isEmpty() ? graph.newBlock() : spare.pop();
         block.clear(next);
         workers.getFirst().expand(block, page, offset, 1, level, graph::enter);
         graph.enter(block);

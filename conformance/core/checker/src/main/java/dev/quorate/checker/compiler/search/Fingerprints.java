@@ -2,6 +2,9 @@ package dev.quorate.checker.compiler.search;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +102,42 @@ final class Fingerprints {
             makeRoom(now);
         }
         return ABSENT;
+    }
+
+    void save(DataOutput out) throws IOException {
+        out.writeLong(inTable + onDisk);
+        for (long i = 0; older != null && i < older.memory().byteSize() / Long.BYTES; i++) {
+            long print = older.memory().getAtIndex(JAVA_LONG, i);
+            if (print != 0) {
+                out.writeLong(print);
+            }
+        }
+        for (int i = 0; i < table.prints.length; i++) {
+            if (table.prints[i] != 0) {
+                out.writeLong(table.prints[i]);
+                if (table.numbers.length > 0) {
+                    out.writeInt(table.numbers[i]);
+                }
+            }
+        }
+    }
+
+    /** They come nearly sorted, and would crowd at the start of a table that has to grow. So all room is made first. */
+    void load(DataInput in) throws IOException {
+        long count = in.readLong();
+        long length = 4 * Long.highestOneBit(Math.max(count, table.prints.length));
+        boolean hasNumbers = table.numbers.length > 0;
+        if (hasNumbers || (length <= MOST_LENGTH && length * Long.BYTES <= mostBytes)) {
+            table = new Table((int) Math.min(length, MOST_LENGTH), hasNumbers);
+            for (long i = 0; i < count; i++) {
+                add(in.readLong(), hasNumbers ? in.readInt() : 0);
+            }
+        } else {
+            older = disk.allocate(length * Long.BYTES);
+            for (; onDisk < count; onDisk++) {
+                put(older.memory(), in.readLong());
+            }
+        }
     }
 
     private void makeRoom(Table full) {

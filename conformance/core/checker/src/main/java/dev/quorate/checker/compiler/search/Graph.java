@@ -2,20 +2,26 @@ package dev.quorate.checker.compiler.search;
 
 import dev.quorate.checker.compiler.code.Machine;
 import dev.quorate.checker.compiler.code.Variables;
+import dev.quorate.checker.compiler.front.Disjuncts;
 import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.compiler.liveness.StateGraph;
 import dev.quorate.checker.compiler.search.Block.Ending;
 import dev.quorate.checker.compiler.values.Hashes;
 import dev.quorate.checker.compiler.values.Values;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
+import it.unimi.dsi.fastutil.io.BinIO;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrays;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +35,17 @@ final class Graph implements StateGraph {
     /** Whether no state is dropped. */
     final boolean keepsStates;
 
+    final boolean keepsEdges;
+    final @Nullable GraphFile file;
+
     private final Consumer<Machine> makeRoom;
-    private final boolean keepsEdges;
+    private final List<Disjuncts.Label> actions;
+
+    /** For each action, its successors, and those that were new. */
+    private final long[] generatedBy;
+
+    private final long[] distinctBy;
+
     private final int width;
     private final int[] buffer;
 
@@ -56,7 +71,6 @@ final class Graph implements StateGraph {
     private final boolean mayMerge;
     private boolean hasMerged;
     private long generated;
-    private long initialGenerated;
 
     /** The state that a check of liveness looks at, or -1. */
     private int loaded = -1;
@@ -72,11 +86,21 @@ final class Graph implements StateGraph {
      * @param bytes the memory of the whole search
      * @param makeRoom is called before a state is loaded into a machine, because that may make values
      */
-    Graph(Translation model, boolean hasSymmetry, Disk disk, long bytes, Consumer<Machine> makeRoom) {
+    Graph(
+            Translation model,
+            boolean hasSymmetry,
+            Disk disk,
+            long bytes,
+            Consumer<Machine> makeRoom,
+            @Nullable GraphFile file) {
+        this.file = file;
+        actions = model.actions();
+        generatedBy = new long[actions.size()];
+        distinctBy = new long[actions.size()];
         this.makeRoom = makeRoom;
         width = model.spec().variables().size();
         buffer = new int[width];
-        keepsEdges = !model.liveness().isEmpty();
+        keepsEdges = !model.liveness().isEmpty() || file != null;
         keepsStates = keepsEdges || model.isSequential();
         mayMerge = hasSymmetry || model.shown().length < width;
         values = model.spec().values();
@@ -96,7 +120,25 @@ final class Graph implements StateGraph {
 
     /** Whether any state has a successor. */
     boolean hasSteps() {
-        return levels.size() > 1 && generated > initialGenerated;
+        return generated > generatedBy[0];
+    }
+
+    /** @param next the first state that is not expanded */
+    Statistics statistics(long next) {
+        List<Statistics.Count> counts = IntStream.range(0, actions.size())
+                .mapToObj(i -> new Statistics.Count(actions.get(i), generatedBy[i], distinctBy[i]))
+                .toList();
+        return new Statistics(
+                generated,
+                states.size(),
+                states.size() - (ending == null ? next : ending.state() + 1),
+                depth(),
+                counts,
+                0);
+    }
+
+    Block newBlock() {
+        return new Block(width, actions.size());
     }
 
     @Nullable
@@ -111,8 +153,17 @@ final class Graph implements StateGraph {
 
     /** Says that all further states belong to the next level. */
     void beginLevel() {
-        initialGenerated = levels.size() == 1 ? generated : initialGenerated;
         levels.add(states.size());
+    }
+
+    /** The level that is being expanded. */
+    int level() {
+        return levels.size() - 1;
+    }
+
+    /** The first state after that level. */
+    long endOfLevel() {
+        return levels.getLong(level());
     }
 
     /** The number of levels that have a state. */
@@ -132,10 +183,17 @@ final class Graph implements StateGraph {
             if (keepsEdges) {
                 addStep(parent, known, candidates, at + Block.STATE);
             }
+            if (file != null && parent >= 0) {
+                file.step(parent, known == Fingerprints.ABSENT ? states.size() : known, candidates[at + Block.ACTION]);
+            }
             if (known == Fingerprints.ABSENT) {
+                distinctBy[candidates[at + Block.ACTION]]++;
                 trail.add(parent < 0 ? 0 : Math.toIntExact(states.size() - parent));
                 trail.add(candidates[at + Block.ORDINAL]);
                 states.add(candidates, at + Block.STATE);
+                if (file != null) {
+                    file.state(states.size() - 1, states.get(states.size() - 1), parent < 0);
+                }
                 if (problem != null) {
                     ending = new Ending(problem, parent, states.get(states.size() - 1));
                     block.generated = candidates[at + Block.GENERATED];
@@ -143,6 +201,8 @@ final class Graph implements StateGraph {
             }
         }
         generated += block.generated;
+        Arrays.setAll(generatedBy, i -> generatedBy[i] + block.generatedBy[i]);
+        Arrays.fill(block.generatedBy, 0);
         ending = ending != null ? ending : block.ending;
         block.size = 0;
         block.generated = 0;
@@ -194,6 +254,37 @@ final class Graph implements StateGraph {
     void moveValues(IntUnaryOperator move) {
         states.moveValues(move);
         actual.moveValues(move);
+    }
+
+    void save(DataOutput out) throws IOException {
+        out.writeLong(generated);
+        out.writeBoolean(hasMerged);
+        out.writeInt(levels.size());
+        BinIO.storeLongs(levels.toLongArray(), out);
+        BinIO.storeLongs(generatedBy, out);
+        BinIO.storeLongs(distinctBy, out);
+        for (Ints list : List.of(trail, firstSteps, targets, actualByStep, wholeHashes)) {
+            list.save(out);
+        }
+        seen.save(out);
+        states.save(out);
+        actual.save(out);
+    }
+
+    /** @param afterPage makes room for further states */
+    void load(DataInput in, Runnable afterPage) throws IOException {
+        generated = in.readLong();
+        hasMerged = in.readBoolean();
+        levels.size(in.readInt());
+        BinIO.loadLongs(in, levels.elements(), 0, levels.size());
+        BinIO.loadLongs(in, generatedBy);
+        BinIO.loadLongs(in, distinctBy);
+        for (Ints list : List.of(trail, firstSteps, targets, actualByStep, wholeHashes)) {
+            list.load(in);
+        }
+        seen.load(in);
+        states.load(in, afterPage);
+        actual.load(in, afterPage);
     }
 
     /** The states from an initial one to this one; none for a negative number. */

@@ -1,5 +1,8 @@
 package dev.quorate.checker.compiler.search;
 
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
@@ -57,5 +60,18 @@ final class Ints {
         return index < inMemory
                 ? pages[(int) (index >>> PAGE_BITS)][(int) index & (PAGE - 1)]
                 : files.get((int) ((index - inMemory) >>> FILE_BITS)).get((int) (index - inMemory) & (FILE - 1));
+    }
+
+    void save(DataOutput out) throws IOException {
+        out.writeLong(size);
+        for (long i = 0; i < size; i++) {
+            out.writeInt(get(i));
+        }
+    }
+
+    void load(DataInput in) throws IOException {
+        for (long left = in.readLong(); left > 0; left--) {
+            add(in.readInt());
+        }
     }
 }

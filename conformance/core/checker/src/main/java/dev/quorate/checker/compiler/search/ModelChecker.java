@@ -69,8 +69,10 @@ public record ModelChecker(Model model, List<Path> library, TlcOptions tlc, Opti
     /** Searches again, until it has reached the places. */
     private List<List<Map<String, Value>>> pathsTo(List<Place> places) {
         long last = places.stream().mapToLong(Place::state).max().orElse(0);
-        Run run =
-                new Run(new ModelChecker(model, library, tlc, options.withMostStates(last), _ -> {}), Optional.empty());
+        Run run = new Run(
+                new ModelChecker(
+                        model, library, tlc, options.withMostStates(last).with(Extras.NONE), _ -> {}),
+                Optional.empty());
         return TimeLimit.within(Optional.empty(), Crew.STACK_BYTES, () -> run.pathsTo(places), List::of);
     }
 }

@@ -19,27 +19,32 @@ public record Options(
         long mostBytes,
         long livenessAfter,
         boolean checksAll,
-        Consumer<String> progress) {
+        Consumer<String> progress,
+        Extras extras) {
     public static final Options DEFAULT =
-            new Options(OptionalInt.empty(), Long.MAX_VALUE, Long.MAX_VALUE, 250_000, false, _ -> {});
+            new Options(OptionalInt.empty(), Long.MAX_VALUE, Long.MAX_VALUE, 250_000, false, _ -> {}, Extras.NONE);
 
     public Options withWorkers(OptionalInt number) {
-        return new Options(number, mostStates, mostBytes, livenessAfter, checksAll, progress);
+        return new Options(number, mostStates, mostBytes, livenessAfter, checksAll, progress, extras);
     }
 
     public Options withMostStates(long states) {
-        return new Options(workers, states, mostBytes, livenessAfter, checksAll, progress);
+        return new Options(workers, states, mostBytes, livenessAfter, checksAll, progress, extras);
     }
 
     public Options withMostBytes(long bytes) {
-        return new Options(workers, mostStates, bytes, livenessAfter, checksAll, progress);
+        return new Options(workers, mostStates, bytes, livenessAfter, checksAll, progress, extras);
     }
 
     public Options checkingAll() {
-        return new Options(workers, mostStates, mostBytes, livenessAfter, true, progress);
+        return new Options(workers, mostStates, mostBytes, livenessAfter, true, progress, extras);
     }
 
     public Options reporting(Consumer<String> listener) {
-        return new Options(workers, mostStates, mostBytes, livenessAfter, checksAll, listener);
+        return new Options(workers, mostStates, mostBytes, livenessAfter, checksAll, listener, extras);
+    }
+
+    public Options with(Extras others) {
+        return new Options(workers, mostStates, mostBytes, livenessAfter, checksAll, progress, others);
     }
 }

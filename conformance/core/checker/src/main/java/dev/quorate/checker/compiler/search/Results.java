@@ -1,7 +1,9 @@
 package dev.quorate.checker.compiler.search;
 
+import dev.quorate.checker.compiler.front.Conjuncts;
 import dev.quorate.checker.compiler.front.Source;
 import dev.quorate.checker.compiler.front.Spec;
+import dev.quorate.checker.compiler.front.Translation;
 import dev.quorate.checker.compiler.search.Problem.Found;
 import dev.quorate.checker.compiler.syntax.Modules.Assumption;
 import dev.quorate.checker.compiler.syntax.Place;
@@ -9,11 +11,13 @@ import dev.quorate.checker.compiler.values.Failure;
 import dev.quorate.checker.compiler.values.Printer;
 import dev.quorate.checker.compiler.values.Trees;
 import dev.quorate.checker.tlc.SourceLine;
+import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Details;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
+import dev.quorate.checker.trace.Counterexample;
 import dev.quorate.checker.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Says what a run has found in the terms of TLC, also with its exit status. */
@@ -91,6 +96,42 @@ final class Results {
                 List.of(),
                 List.of(),
                 OptionalInt.empty());
+    }
+
+    /** Adds the false conjunct to the violation of an invariant, or of a property of the last step. */
+    TlcResult blamed(TlcResult result, Translation.Check check, List<int[]> trace) {
+        int level = trace.size() - (check.isInvariant() || trace.size() == 1 ? 0 : 1);
+        int[] next = level < trace.size() ? trace.getLast() : null;
+        return with(
+                result,
+                new Conjuncts(Objects.requireNonNull(spec), trace.get(level - 1), next, level),
+                all -> all.in(check.name(), List.of()));
+    }
+
+    /** Adds to a rejected log the last state that explains it, and why no step follows. */
+    TlcResult stuck(TlcResult result, List<int[]> path) {
+        Spec read = Objects.requireNonNull(spec);
+        String state = Counterexample.asInTlc(shown(path.getLast(), read, new Trees(read.values())));
+        return with(
+                result.explained("the last state is\n" + state, List.of()),
+                new Conjuncts(read, path.getLast(), null, path.size()),
+                Conjuncts::inNext);
+    }
+
+    private TlcResult with(
+            TlcResult result, Conjuncts conjuncts, Function<Conjuncts, Optional<Conjuncts.Culprit>> find) {
+        Objects.requireNonNull(spec).surroundings().setMuted(true);
+        try {
+            return find.apply(conjuncts)
+                    .map(found -> result.explained(
+                            found.toString(), Objects.requireNonNull(source).lines(List.of(found.place()))))
+                    .orElse(result);
+        } catch (Failure | TimeLimit.Over | OutOfMemoryError | StackOverflowError e) {
+            // The violation stands without an explanation.
+            return result;
+        } finally {
+            Objects.requireNonNull(spec).surroundings().setMuted(false);
+        }
     }
 
     TlcResult of(Found found) {

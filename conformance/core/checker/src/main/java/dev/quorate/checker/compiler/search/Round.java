@@ -2,7 +2,6 @@ package dev.quorate.checker.compiler.search;
 
 import dev.quorate.checker.compiler.values.Heap;
 import java.util.Deque;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ final class Round {
     private final int count;
     private final int blockSize;
     private final int level;
-    private final Predicate<Block> search;
+    private final Graph graph;
     private final Deque<Block> spare;
     private final @Nullable Block[] complete;
     private int taken;
@@ -34,16 +33,15 @@ final class Round {
     /**
      * A round for states of one page and one level.
      *
-     * @param search enters a block, and returns whether to go on
-     * @param spare blocks that can be used again
+     *  @param spare blocks that can be used again
      */
-    Round(States states, long first, int count, int level, Predicate<Block> search, Deque<Block> spare) {
-        this.states = states;
+    Round(long first, int count, int level, Graph graph, Deque<Block> spare) {
+        states = graph.states;
         page = states.page(first);
         this.first = first;
         this.count = count;
         this.level = level;
-        this.search = search;
+        this.graph = graph;
         this.spare = spare;
         blockSize = Math.max(LEAST_IN_A_BLOCK, count / BLOCKS);
         complete = new Block[Math.ceilDiv(count, blockSize)];
@@ -74,7 +72,7 @@ final class Round {
                 int size = (int) Math.min(blockSize, first + count - block.first);
                 worker.expand(block, page, states.offset(block.first), size, level, null);
                 for (Block next = deliver(block); next != null; ) {
-                    next = afterEntering(next, search.test(next));
+                    next = afterEntering(next, graph.enter(next));
                 }
             }
         } catch (RuntimeException | Error e) {
@@ -91,7 +89,7 @@ final class Round {
         if (isOver || isCutShort || taken == complete.length) {
             return null;
         }
-        Block block = spare.isEmpty() ? new Block(states.width()) : spare.pop();
+        Block block = spare.isEmpty() ? graph.newBlock() : spare.pop();
         block.clear(first + (long) blockSize * taken++);
         return block;
     }

@@ -43,6 +43,12 @@ final class Run {
     private final Results results;
     private volatile @Nullable SpecSteps steps;
 
+    /** All that the search depends on. */
+    private String inputs = "";
+
+    /** The way to the last state of a complete search, if it has read a log and has a postcondition. */
+    private List<int[]> furthest = List.of();
+
     Run(ModelChecker job, Optional<SpecSteps.Kind> kind) {
         this.job = job;
         this.kind = kind;
@@ -91,6 +97,13 @@ final class Run {
         tlc.simulation().ifPresent(surroundings::setSimulation);
         Spec spec = source.spec(surroundings, Map.of());
         spec.modules().warnings().forEach(this::warn);
+        if (job.options().extras().countsAsTlc()) {
+            spec.repeatStepsAsTlc();
+        }
+        inputs = source.text()
+                + tlc.properties()
+                + source.files().communityOperators()
+                + job.options().extras().countsAsTlc();
         if (tlc.properties().containsKey("tlc2.tool.queue.IStateQueue")) {
             // The search may never end without it, so this cannot wait for the result.
             job.options().progress().accept(Progress.NOTE + BREADTH_FIRST);
@@ -124,7 +137,8 @@ final class Run {
             }
             for (Map.Entry<String, Term> postcondition : postconditions.entrySet()) {
                 if (!holds(spec, postcondition.getValue())) {
-                    return results.falsePostcondition(postcondition.getKey());
+                    TlcResult rejected = results.falsePostcondition(postcondition.getKey());
+                    return furthest.isEmpty() ? rejected : results.stuck(rejected, furthest);
                 }
             }
             return spec.surroundings().wasRandom() ? result.onlyTested(TlcResult.RANDOM) : result;
@@ -149,14 +163,15 @@ final class Run {
         }
     }
 
-    private BreadthFirst prepare(Translation model, Memory memory, @Nullable Observer observer) {
+    private BreadthFirst prepare(
+            Translation model, Memory memory, @Nullable Observer observer, @Nullable GraphFile file) {
         Spec spec = model.spec();
         Group group = spec.configuration()
                 .one("SYMMETRY")
                 .map(name -> new Group(spec.values(), evaluate(spec, spec.constant(name))))
                 .orElse(null);
         spec.values().heap().pin();
-        return new BreadthFirst(model, group, job.options(), memory, observer);
+        return new BreadthFirst(model, group, job.options(), memory, observer, file);
     }
 
     private TlcResult search(Translation model, Memory memory, boolean hasPostcondition) {
@@ -164,16 +179,28 @@ final class Run {
         Observer observer = kind.map(wanted ->
                         wanted == SpecSteps.Kind.PROTOCOL ? new ProtocolObserver(spec) : new MachineObserver(spec))
                 .orElse(null);
-        BreadthFirst search = prepare(model, memory, observer);
-        Graph graph = search.graph;
+        Extras extras = job.options().extras();
+        BreadthFirst search;
         Optional<Found> found;
-        try {
-            found = search.run();
-        } finally {
-            results.setCounts(graph.generated(), graph.states.size(), graph.depth());
+        try (GraphFile file =
+                extras.graph().map(plan -> new GraphFile(plan, model)).orElse(null)) {
+            search = prepare(model, memory, observer, file);
+            Optional<Checkpoints> checkpoints = checkpoints(model, observer == null && file == null);
+            try {
+                found = search.run(checkpoints);
+                checkpoints.ifPresent(Checkpoints::end);
+            } finally {
+                report(search.statistics());
+            }
+        }
+        Graph graph = search.graph;
+        if (hasPostcondition
+                && found.isEmpty()
+                && spec.surroundings().logs().lastLine().isPresent()) {
+            furthest = search.silentPathTo(graph.states.size() - 1);
         }
         if (found.isPresent()) {
-            return results.of(found.get());
+            return blamed(results.of(found.get()), found.get());
         } else if (graph.states.size() > 0 && !model.behaviours().hasNext()) {
             throw spec.configuration()
                     .error("there is no next-state relation: it needs NEXT, or a SPECIFICATION with [][Next]_vars");
@@ -198,6 +225,35 @@ final class Run {
         return search.hasFairBehaviour() ? result : result.lacking(TlcResult.NO_FAIR_BEHAVIOUR);
     }
 
+    /** A checkpoint has no registers, and cannot tell whether a file or a user's code has changed. */
+    private Optional<Checkpoints> checkpoints(Translation model, boolean hasOnlyStates) {
+        Optional<Checkpoints.Plan> plan = job.options().extras().checkpoints();
+        if (hasOnlyStates
+                && !model.isSequential()
+                && !model.spec().surroundings().hasReadMachine()) {
+            return plan.map(
+                    wanted -> new Checkpoints(wanted, inputs, job.options().progress()));
+        } else if (plan.filter(wanted -> wanted.resume() == Checkpoints.Resume.ALWAYS)
+                .isPresent()) {
+            throw new BadInputException(
+                    "a search has no checkpoints if it writes its graph, or uses registers, random values, files or Java overrides");
+        }
+        return Optional.empty();
+    }
+
+    /** An expected violation needs no explanation. */
+    private TlcResult blamed(TlcResult result, Found found) {
+        return found.problem() instanceof Problem.Violation(var check)
+                        && job.model().expectation().violates().isEmpty()
+                ? results.blamed(result, check, found.trace())
+                : result;
+    }
+
+    private void report(Statistics statistics) {
+        results.setCounts(statistics.generated(), statistics.distinct(), statistics.depth());
+        job.options().extras().listener().accept(statistics);
+    }
+
     private static List<String> neverFired(Translation model, Program program, boolean hasAnyStep) {
         return model.behaviours().hasNext() ? model.coverage().neverFired(program::isCovered, hasAnyStep) : List.of();
     }
@@ -208,10 +264,10 @@ final class Run {
         try {
             found = simulation.run();
         } finally {
-            results.setCounts(simulation.generated(), 0, 0);
+            report(simulation.statistics());
         }
         if (found.isPresent()) {
-            return results.of(found.get());
+            return blamed(results.of(found.get()), found.get());
         } else if (!simulation.hasInitialStates()) {
             throw model.spec()
                     .configuration()
@@ -238,8 +294,8 @@ final class Run {
         spec.modules().assumptions().forEach(assumption -> holds(spec, spec.assumption(assumption)));
         Translation model = new Translation(spec);
         try (Memory memory = new Memory(spec.values().heap(), job.options().mostBytes())) {
-            BreadthFirst search = prepare(model, memory, null);
-            search.run();
+            BreadthFirst search = prepare(model, memory, null, null);
+            search.run(Optional.empty());
             return places.stream().map(place -> pathTo(place, search, spec)).toList();
         }
     }

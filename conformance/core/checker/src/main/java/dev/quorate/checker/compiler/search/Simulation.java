@@ -36,6 +36,7 @@ final class Simulation {
     private final TlcOptions.Simulation walks;
     private final Memory memory;
     private final Progress progress;
+    private final Extras extras;
     private final Values values;
     private final Steps steps;
     private final SplittableRandom random;
@@ -60,6 +61,7 @@ final class Simulation {
         this.walks = walks;
         this.memory = memory;
         progress = new Progress(options.progress());
+        extras = options.extras();
         values = model.spec().values();
         random = new SplittableRandom(walks.seed());
         List<Branch> branches = model.branches();
@@ -101,8 +103,8 @@ final class Simulation {
         }
     }
 
-    long generated() {
-        return generated;
+    Statistics statistics() {
+        return new Statistics(generated, 0, 0, 0, List.of(), begun);
     }
 
     /** The number of steps in all behaviours. */
@@ -140,7 +142,10 @@ final class Simulation {
     /** Returns whether the behaviour has become longer. */
     private boolean step() {
         TimeLimit.check();
-        progress.report(() -> String.format("%,d states generated", generated));
+        progress.report(() -> {
+            extras.listener().accept(statistics());
+            return String.format("%,d behaviours, %,d states generated", begun, generated);
+        });
         makeRoom();
         long before = generated;
         successors.clear();

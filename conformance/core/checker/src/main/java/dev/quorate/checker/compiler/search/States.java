@@ -5,11 +5,16 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import dev.quorate.checker.compiler.values.Packer;
 import dev.quorate.checker.compiler.values.Unpacker;
 import dev.quorate.checker.compiler.values.Values;
+import it.unimi.dsi.fastutil.io.BinIO;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteOrder;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,5 +160,39 @@ final class States {
                 page[i] = move.applyAsInt(page[i]);
             }
         }
+    }
+
+    /** Writes the pages that are not dropped. */
+    void save(DataOutput out) throws IOException {
+        out.writeInt(firstPage);
+        out.writeLong(size);
+        for (int page = firstPage; page < pages.size(); page++) {
+            IntBuffer packed = isInMemory(page)
+                    ? IntBuffer.wrap(Packer.pack(values, pages.get(page), lengthOf(page, size) * width))
+                    : Objects.requireNonNull(stored.get(page)).packed;
+            out.writeInt(packed.limit());
+            for (int i = 0; i < packed.limit(); i++) {
+                out.writeInt(packed.get(i));
+            }
+        }
+    }
+
+    /** @param makeRoom runs after each page */
+    void load(DataInput in, Runnable makeRoom) throws IOException {
+        firstPage = in.readInt();
+        pages.addAll(Collections.nCopies(firstPage, GONE));
+        size = (long) firstPage * PAGE;
+        for (long end = in.readLong(); size < end; makeRoom.run()) {
+            int[] packed = new int[in.readInt()];
+            BinIO.loadInts(in, packed);
+            int[] states = Packer.unpack(values, packed);
+            for (int i = 0, length = lengthOf(pages.size(), end); i < length; i++) {
+                add(states, i * width);
+            }
+        }
+    }
+
+    private static int lengthOf(int page, long states) {
+        return (int) Math.min(PAGE, states - (long) page * PAGE);
     }
 }

@@ -64,24 +64,25 @@ final class Worker {
             Program program,
             @Nullable Group group,
             Values values,
-            Fingerprints seen,
+            Graph graph,
             @Nullable Observer observer) {
         this.values = values;
-        this.seen = seen;
+        seen = graph.seen;
         this.observer = observer;
         steps = new Steps(model, program, values);
         checker = new Steps(model, program, values);
         identity = new Identity(model, group, values);
         noState = new int[model.spec().variables().size()];
-        block = new Block(0);
+        block = new Block(0, 0);
         telling = model.has(Root.VIEW)
                 ? Variables.ALL
                 : Arrays.stream(model.shown()).map(Variables::bit).reduce(0, (a, b) -> a | b);
         checksDeadlock = model.spec().configuration().checksDeadlock();
-        keepsEdges = !model.liveness().isEmpty();
+        keepsEdges = graph.keepsEdges;
         batch = model.isSequential() || model.reads(Slot.PRINTS) ? 1 : BATCH;
         skipsStuttering = batch > 1
                 && observer == null
+                && graph.file == null
                 && !model.reads(model.spec().variables().nextLevel());
     }
 
@@ -139,6 +140,7 @@ final class Worker {
         int changed = steps.complete();
         ordinal++;
         block.generated++;
+        block.generatedBy[steps.machine.action()]++;
         if (changed != 0 || !skipsStuttering || level == 0) {
             boolean isWithin = steps.isWithin();
             if (observer != null && level > 0) {
@@ -176,6 +178,7 @@ final class Worker {
         // A state that was met before needs no check.
         candidates[at + Block.CHANGED] = isRecent ? -1 : changed;
         candidates[at + Block.GENERATED] = block.generated;
+        candidates[at + Block.ACTION] = machine.action();
         machine.copyNext(candidates, at + Block.STATE);
         return block.size - sifted < batch || endBatch();
     }

@@ -66,6 +66,10 @@ public final class Configuration {
         }
     }
 
+    public String text() {
+        return text;
+    }
+
     /** The names after a keyword, which is given in the singular. */
     public List<String> all(String keyword) {
         return sections.getOrDefault(keyword, List.of());

@@ -1,0 +1,119 @@
+package dev.quorate.checker.compiler.search;
+
+import dev.quorate.checker.model.AtomicFile;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.ModuleFiles;
+import dev.quorate.checker.model.Progress;
+import it.unimi.dsi.fastutil.io.FastBufferedInputStream;
+import it.unimi.dsi.fastutil.io.FastBufferedOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Saves a search now and then, so that a later run can continue it. Only the same Quorate does, for the same model. */
+public final class Checkpoints {
+    private static final File CODE = ModuleFiles.onClassPath(
+                    Checkpoints.class.getName().replace('.', '/') + ".class")
+            .orElseThrow()
+            .toFile();
+    private static final String VERSION = CODE.length() + " " + CODE.lastModified();
+
+    private final Plan plan;
+    private final String model;
+    private final Consumer<String> progress;
+    private long last = System.nanoTime();
+
+    /**
+     * Where and when to save.
+     *
+     * @param interval zero to save nothing
+     */
+    public record Plan(Path file, Duration interval, Resume resume) {}
+
+    /** Whether a search continues from the file. */
+    public enum Resume {
+        NEVER,
+        IF_IT_FITS,
+        ALWAYS
+    }
+
+    /** A search, between two rounds. */
+    interface Saved {
+        void save(DataOutput out) throws IOException;
+
+        void load(DataInput in) throws IOException;
+    }
+
+    /** @param model all that the search depends on */
+    Checkpoints(Plan plan, String model, Consumer<String> progress) {
+        this.plan = plan;
+        this.model = model;
+        this.progress = progress;
+    }
+
+    /** Returns whether the search continues an earlier one. */
+    boolean resume(Saved search) {
+        if (plan.resume != Resume.NEVER && Files.exists(plan.file)) {
+            try (var in = new DataInputStream(new FastBufferedInputStream(Files.newInputStream(plan.file)))) {
+                if (in.readUTF().equals(key())) {
+                    search.load(in);
+                    progress.accept(Progress.NOTE + "continuing from " + plan.file);
+                    return true;
+                }
+            } catch (IOException e) {
+                throw new BadInputException(plan.file + ": cannot read this checkpoint (" + e + "); delete it", e);
+            }
+        }
+        if (plan.resume == Resume.ALWAYS) {
+            throw new BadInputException(
+                    plan.file + ": there is no checkpoint of this model and this version of Quorate");
+        }
+        return false;
+    }
+
+    void saveIfDue(Saved search) {
+        if (plan.interval.isZero() || System.nanoTime() - last < plan.interval.toNanos()) {
+            return;
+        }
+        // A kill may leave this file behind, so the next run uses the same name.
+        Path partial = plan.file.resolveSibling(plan.file.getFileName() + ".partial");
+        try {
+            Files.createDirectories(plan.file.toAbsolutePath().getParent());
+            try (FileOutputStream file = new FileOutputStream(partial.toFile())) {
+                DataOutputStream out = new DataOutputStream(new FastBufferedOutputStream(file));
+                out.writeUTF(key());
+                search.save(out);
+                out.flush();
+                file.getFD().sync();
+            }
+            Files.move(partial, plan.file, StandardCopyOption.ATOMIC_MOVE);
+            progress.accept(Progress.NOTE + "saved the search in " + plan.file);
+        } catch (IOException e) {
+            partial.toFile().delete();
+            progress.accept(Progress.NOTE + "no checkpoint: "
+                    + AtomicFile.unwritable(plan.file, e).getMessage());
+        }
+        last = System.nanoTime();
+    }
+
+    /** Deletes the file, because the search has a result. */
+    void end() {
+        plan.file.toFile().delete();
+    }
+
+    private String key() {
+        return UUID.nameUUIDFromBytes((VERSION + model).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+}

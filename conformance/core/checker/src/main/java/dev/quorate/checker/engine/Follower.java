@@ -1,0 +1,198 @@
+package dev.quorate.checker.engine;
+
+import dev.quorate.checker.engine.SpecGraph.Call;
+import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.engine.SpecGraph.Step;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.value.Lookalikes;
+import dev.quorate.checker.value.Words;
+import dev.quorate.checker.verdict.Failure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the behaviour of a spec that a trace or a log tells of. These may leave things out, so it follows all that fit. */
+public final class Follower {
+    private final SpecGraph graph;
+
+    /** What is known about a step. */
+    public interface Clue {
+        /** Whether a call is the one that is named. Such steps are preferred, and explain a rejection. */
+        boolean names(Call call);
+
+        /** Whether a step fits. Without one, the state stays as it is. */
+        boolean allows(State from, Optional<Step> step);
+
+        /** How the state after a step differs from the one that is known, one line for each variable. */
+        default List<String> differences(State to) {
+            return List.of();
+        }
+    }
+
+    /** A state of the behaviour, with the step that leads to it; none at the start, and where nothing happens. */
+    public record Visit(State state, Optional<Step> step) {}
+
+    private record Link(Visit visit, @Nullable Link before) {}
+
+    /** The spec does not allow a step. The message has the last state, the step, and the reason. */
+    public static final class Rejection extends BadInputException {
+        private static final long serialVersionUID = 1L;
+
+        /** The number of the step, counted from 1; 0 for the initial state. */
+        public final int step;
+
+        Rejection(int step, Failure failure) {
+            super(failure.toString());
+            this.step = step;
+        }
+    }
+
+    public Follower(SpecGraph graph) {
+        this.graph = graph;
+    }
+
+    /**
+     * The behaviour of a trace, with the step that closes its loop.
+     *
+     * @throws Rejection if there is none
+     */
+    public List<Visit> follow(Trace trace, String name) {
+        List<Trace.State> states = new ArrayList<>(trace.states());
+        trace.loop()
+                .ifPresent(start -> states.add(
+                        new Trace.State(Optional.empty(), states.get(start).values())));
+        List<State> initial = graph.initial();
+        for (String variable : trace.variables()) {
+            if (!initial.isEmpty() && !initial.getFirst().values().containsKey(variable)) {
+                throw new BadInputException(
+                        "%s: the spec has no variable %s, only %s. Is this the model of the trace, and has it no ALIAS?"
+                                .formatted(
+                                        name,
+                                        variable,
+                                        String.join(
+                                                ", ",
+                                                initial.getFirst().values().keySet())));
+            }
+        }
+        Clue first = new OfTrace(states.getFirst());
+        List<State> start = initial.stream()
+                .filter(state -> first.allows(state, Optional.empty()))
+                .toList();
+        if (start.isEmpty()) {
+            throw new Rejection(
+                    0,
+                    Failure.of(name + " does not begin in an initial state of the model")
+                            .differs(closest(first, initial.stream())));
+        }
+        return follow(start, states.stream().skip(1).<Clue>map(OfTrace::new).toList(), step -> name + ", step " + step);
+    }
+
+    /**
+     * A behaviour that begins in one of these states, and has a step for each clue.
+     *
+     * @param places says where the clue for a step is
+     * @throws Rejection if there is none
+     */
+    public List<Visit> follow(List<State> start, List<Clue> clues, IntFunction<String> places) {
+        List<Link> ends = start.stream()
+                .map(state -> new Link(new Visit(state, Optional.empty()), null))
+                .toList();
+        for (int i = 0; i < clues.size(); i++) {
+            Clue clue = clues.get(i);
+            Map<State, Link> next = new LinkedHashMap<>();
+            for (Link end : ends) {
+                State from = end.visit.state;
+                List<Step> steps = graph.steps(from);
+                Stream.concat(
+                                named(clue, steps),
+                                Stream.concat(
+                                        Stream.of(Optional.<Step>empty()),
+                                        steps.stream().map(Optional::of)))
+                        .filter(step -> clue.allows(from, step))
+                        .map(step -> new Visit(step.map(Step::to).orElse(from), step))
+                        .forEach(visit -> next.putIfAbsent(visit.state, new Link(visit, end)));
+            }
+            if (next.isEmpty()) {
+                throw new Rejection(i + 1, explain(ends.getFirst().visit.state, clue, places.apply(i + 1)));
+            }
+            ends = List.copyOf(next.values());
+        }
+        return Stream.iterate(ends.getFirst(), Objects::nonNull, Link::before)
+                .map(Link::visit)
+                .toList()
+                .reversed();
+    }
+
+    private static Stream<Optional<Step>> named(Clue clue, List<Step> steps) {
+        return steps.stream()
+                .filter(step -> step.calls().stream().anyMatch(clue::names))
+                .map(Optional::of);
+    }
+
+    private Failure explain(State last, Clue clue, String place) {
+        Failure failure = Failure.of("the spec does not allow this step")
+                .at(place, clue.toString())
+                .variables(last.values());
+        List<Step> steps = graph.steps(last);
+        List<Step> named = named(clue, steps).flatMap(Optional::stream).toList();
+        Optional<Call> disabled = Stream.concat(graph.disabled(last).stream(), graph.unreached(last).stream())
+                .map(List::getLast)
+                .filter(clue::names)
+                .findFirst();
+        if (named.isEmpty() && disabled.isPresent()) {
+            return graph.blame(last, disabled.get(), failure);
+        }
+        List<String> differences =
+                closest(clue, (named.isEmpty() ? steps : named).stream().map(Step::to));
+        String why = named.isEmpty()
+                ? "the next-state relation has no such step here, with the constants of this model"
+                : "the action is enabled, but ends differently";
+        return failure.because(List.of(why)).differs(differences);
+    }
+
+    private static List<String> closest(Clue clue, Stream<State> states) {
+        return states.map(clue::differences)
+                .min(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    private record OfTrace(Trace.State state) implements Clue {
+        @Override
+        public boolean names(Call call) {
+            return call.toString().replace(" ", "").equals(toString().replace(" ", ""))
+                    || call.action().name().equalsIgnoreCase(toString());
+        }
+
+        @Override
+        public boolean allows(State from, Optional<Step> step) {
+            return differing(step.map(Step::to).orElse(from)).findAny().isEmpty();
+        }
+
+        @Override
+        public List<String> differences(State to) {
+            return differing(to)
+                    .flatMap(name -> Lookalikes.differences(
+                            name, to.values().get(name), state.values().get(name)))
+                    .toList();
+        }
+
+        private Stream<String> differing(State to) {
+            return state.values().keySet().stream()
+                    .filter(name -> !Lookalikes.fits(
+                            to.values().get(name), state.values().get(name)));
+        }
+
+        @Override
+        public String toString() {
+            return state.event().map(Words::event).orElse("");
+        }
+    }
+}
