@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.histories.InvalidHistoryException;
+import dev.quorate.suite.tlc.TlcCommand;
 import java.io.File;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class Quorate {
             BugsCommand.class,
             VerifyCommand.class,
             CheckCommand.class,
+            TlcCommand.class,
             ConformCommand.class,
             SimulateCommand.class,
             HistoryCommand.class,
@@ -132,7 +134,7 @@ public final class Quorate {
         }
     }
 
-    static String version() {
+    public static String version() {
         String version = Quorate.class.getPackage().getImplementationVersion();
         return version == null ? "(not packaged)" : version;
     }
