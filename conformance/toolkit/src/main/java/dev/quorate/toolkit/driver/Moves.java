@@ -164,6 +164,17 @@ final class Moves {
         return !disabled.values().stream().allMatch(reached::containsAll);
     }
 
+    /** The events that carry out a step. */
+    Stream<Event> events(State from, Step step) {
+        return from(from).entrySet().stream()
+                .filter(event -> event.getValue().contains(step.to()))
+                .map(Map.Entry::getKey)
+                .filter(event -> step.calls().stream()
+                        .anyMatch(call -> call.action()
+                                .name()
+                                .equals(event.call().action().name())));
+    }
+
     /** The states to which the spec's steps for an event lead. */
     Set<State> outcomes(Set<State> position, Event event) {
         Set<State> outcomes = new LinkedHashSet<>();

@@ -98,8 +98,7 @@ final class Results {
         Optional<String> source = named.getOrDefault(name, graph.arity(operator).map(arity -> operator));
         if (source.isPresent()) {
             sources.put(method, source.get());
-            codecs.put(
-                    method, Implementation.codec(method.getGenericReturnType(), "the result of " + method.getName()));
+            codecs.put(method, Implementation.codec(Reply.typeOf(method), "the result of " + method.getName()));
             return Meaning.VALUE;
         } else if (named.containsKey(name)) {
             ignored.add("the result of " + method.getName());
@@ -171,7 +170,7 @@ final class Results {
     }
 
     private boolean isSame(Method method, Value expected, Reply reply) {
-        Type type = method.getGenericReturnType();
+        Type type = Reply.typeOf(method);
         if (reply.isEmpty()) {
             return Fitting.isAbsent(Fitting.content(type), expected);
         }

@@ -131,6 +131,7 @@ public final class Spec {
     /** For names of methods: what gives their result, or empty if it is ignored. */
     private final Map<String, Optional<String>> results = new HashMap<>();
 
+    private Optional<GivenSteps.Source> given = Optional.empty();
     private OptionalLong seed = OptionalLong.empty();
     private Duration timeLimit = Duration.ofSeconds(10);
 
@@ -149,6 +150,7 @@ public final class Spec {
         copy.leftOut = leftOut;
         copy.choosing = choosing;
         copy.results.putAll(results);
+        copy.given = given;
         copy.seed = seed;
         copy.timeLimit = timeLimit;
         change.accept(copy);
@@ -198,6 +200,32 @@ public final class Spec {
             copy.isRandom = true;
             copy.seed = OptionalLong.of(repeatedSeed);
         });
+    }
+
+    /**
+     * Carries out the steps of one trace, instead of every step of the model. The model needs the constants of the trace, but
+     * its CONSTRAINT does not matter.
+     *
+     * @param trace a counterexample of TLC, as text or JSON; or ITF of Quorate, Quint or Apalache
+     */
+    public Spec alongTrace(String trace) {
+        return with(copy -> copy.given = Optional.of(new GivenSteps.Source(Path.of(trace), Optional.empty())));
+    }
+
+    /**
+     * Checks that the spec allows the calls in the log of a program, and then repeats them on the code. Each line is a JSON
+     * object. The model must offer their arguments, but its CONSTRAINT does not matter.
+     *
+     * <p>A line has a field for each parameter that the method of its action takes, with the name in the spec. It may have
+     * the field {@code result}, which must be what the spec gives. If the program has refused a call, that field is false;
+     * or null, if the spec gives a result. Other fields are not compared.
+     *
+     * @param action the field that names the action. Lines without it are skipped
+     * @param fields the fields that have other names, such as {@code Map.of("c", "client", "result", "token")}
+     */
+    public Spec alongLog(String log, String action, Map<String, String> fields) {
+        LogLine.Format format = new LogLine.Format(action, Map.copyOf(fields));
+        return with(copy -> copy.given = Optional.of(new GivenSteps.Source(Path.of(log), Optional.of(format))));
     }
 
     /**
@@ -398,6 +426,9 @@ public final class Spec {
         Moves moves = new Moves(graph, implementation, expected, leftOut);
         Run.Setting setting = new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
         Coverage coverage = new Coverage(setting);
+        if (given.isPresent()) {
+            return along(new GivenSteps(setting, graph, given.get()), setting, coverage, began);
+        }
         Report report = compare(setting, coverage, began);
         if (isRefinement) {
             refuseIdle(setting, coverage.neverDone(leftOut), report);
@@ -418,6 +449,24 @@ public final class Spec {
             refuseOwnChoices(moves);
         }
         System.out.println(report + coverage.unfinished() + threads);
+        return report;
+    }
+
+    private Report along(GivenSteps steps, Run.Setting setting, Coverage coverage, long began) {
+        if (isRandom || usesThreads) {
+            throw new BadInputException("a trace or a log needs a check of its own, without random steps and threads");
+        }
+        try {
+            setting.watch().over(() -> steps.check(coverage), Divergence::hanging);
+        } catch (Divergence e) {
+            throw error(setting, e, List.of(), "");
+        }
+        setting.moves().results().refuseUnexplained();
+        Report report = coverage.report(
+                title(setting, false) + " along " + given.orElseThrow().file(),
+                0,
+                Duration.ofNanos(System.nanoTime() - began));
+        System.out.println(report);
         return report;
     }
 
