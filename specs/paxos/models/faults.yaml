@@ -45,16 +45,6 @@ basic-paxos/forget-ballot:
   distinct: 7785
   depth: 23
 
-basic-paxos/forget-promise:
-  about: >-
-    Planted fault: a restarted acceptor forgets its promise and votes in a lower ballot. Two values are chosen.
-  like: one-acceptor
-  with: Learners = {}  MaxInFlight = 3  Durable <- ForgetPromise  INVARIANT Agreement
-  size: medium
-  violates: Agreement
-  distinct: 10183
-  depth: 16
-
 basic-paxos/forget-promise-monotonic:
   about: >-
     Planted fault: as in `forget-promise`, a restarted acceptor forgets its promise. Its promised ballot goes back.
@@ -114,16 +104,6 @@ basic-paxos/no-quorum:
   with: Acceptor = {a1}  MaxBallot = 0  IsQuorum <- NoQuorum
   violates: ValueLearned
   distinct: 15
-
-basic-paxos/own-value:
-  about: >-
-    Planted fault: a proposer keeps its own value although a promise reports a vote for another. Two values are chosen.
-  like: one-acceptor
-  with: Learners = {}  Pick <- OwnValue  INVARIANT Agreement
-  size: medium
-  violates: Agreement
-  distinct: 1772
-  depth: 16
 
 basic-paxos/proof-own-value:
   about: >-

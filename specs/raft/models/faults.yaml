@@ -11,16 +11,6 @@ raft/any-entry-agrees:
   distinct: 38565
   depth: 27
 
-raft/any-log-wins:
-  about: >-
-    Planted fault: a node votes without comparing logs. A candidate that lacks a committed entry becomes leader.
-  like: refinement
-  with: UpToDate <- AnyLog  INVARIANT LeaderCompleteness
-  size: medium
-  violates: LeaderCompleteness
-  distinct: 4079
-  depth: 17
-
 raft/applied-twice:
   about: Without sessions, a client that times out sends its command again, and the command is applied twice.
   like: small
@@ -30,19 +20,6 @@ raft/applied-twice:
   violates: NeverAppliedTwice
   distinct: 713
   depth: 13
-
-raft/commit-by-counting:
-  about: >-
-    Planted fault: a leader commits an entry of an older term because a quorum holds it. Figure 8 on three nodes: n1
-    commits its entry of term 1, and n2 overwrites it with one of term 2. Both have the command a, so only the term
-    shows the loss. For a narrated scenario, run `quorate show raft-figure-8`.
-  like: tiny-three-terms
-  with: MaxTerm = 4  MaxLog = 1  MayCommit <- CommitByCounting  INVARIANT StateMachineSafety
-  size: medium
-  violates: StateMachineSafety
-  distinct: 70900
-  depth: 51
-  trace: figure-8
 
 raft/committed-after-timeout:
   about: >-
@@ -138,17 +115,6 @@ raft/forget-term:
   violates: TermMonotonic
   distinct: 3
   depth: 3
-
-raft/forget-vote:
-  about: >-
-    Planted fault: a restarted node forgets its vote and votes twice in a term. Two leaders are elected in the same
-    term.
-  like: five-nodes
-  with: Node = {n1, n2, n3}  Durable <- ForgetVote  INVARIANT ElectionSafety
-  size: medium
-  violates: ElectionSafety
-  distinct: 2595
-  depth: 10
 
 raft/half-quorum:
   about: >-

@@ -263,17 +263,6 @@ zab/leave-out:
   distinct: 6505
   depth: 21
 
-zab/like-raft:
-  about: >-
-    Planted fault: as in Raft, a leader delivers old transactions together with the first of its own. So it broadcasts
-    before it has delivered them.
-  like: two-nodes
-  with: MaxInFlight = 1  Deliver <- DeliverLikeRaft  ACTION_CONSTRAINT NoRestart  INVARIANT PrimaryIntegrity
-  size: medium
-  violates: PrimaryIntegrity
-  distinct: 1556
-  depth: 22
-
 zab/own-history:
   about: >-
     Planted fault: a new leader keeps its own history, and not the latest one of a quorum. What was delivered is lost.

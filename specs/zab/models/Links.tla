@@ -1,1 +1,0 @@
-../../abstract/Links.tla

@@ -1,1 +1,0 @@
-../../abstract/Weights.tla
