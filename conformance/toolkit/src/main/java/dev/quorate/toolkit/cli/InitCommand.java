@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Write a small project that compares your Java code with your spec.",
-            "It has a spec, a class that follows it, a JUnit test, and a pom.xml. Replace them step by step.",
+            "It has a spec, a class that follows it, a JUnit test, a pom.xml, and a workflow for GitHub.",
             "Existing files are never overwritten."
         })
 final class InitCommand implements Callable<Integer> {

@@ -61,12 +61,30 @@ class StarterProjectTest {
     }
 
     @Test
-    void fromAReleaseTheProjectUsesItsRepository() throws IOException {
-        Files.createDirectories(folder.resolve("a & b/maven/dev/quorate"));
-        StarterProject.create(folder, Optional.of(folder.resolve("a & b")), new PrintStream(printed, true, UTF_8));
-        String pom = Files.readString(folder.resolve("pom.xml"));
-        assertTrue(pom.contains("<url>" + folder.toUri() + "a%20&amp;%20b/maven/</url>"), pom);
+    void fromAReleaseTheProjectHasItsOwnCopyOfTheToolkit() throws IOException {
+        Path release = folder.resolve("release");
+        for (String library : List.of("toolkit", "harness", "checker", "histories", "consensus", "judge")) {
+            Path version = Files.createDirectories(release.resolve("maven/dev/quorate/quorate-" + library + "/1"));
+            Files.writeString(version.resolve("a.jar"), library);
+            Files.writeString(version.resolve("a-javadoc.jar"), library);
+        }
+        Path project = folder.resolve("lock");
+        StarterProject.create(project, Optional.of(release), new PrintStream(printed, true, UTF_8));
+        Path copies = project.resolve("maven/dev/quorate");
+        assertEquals("checker", Files.readString(copies.resolve("quorate-checker/1/a.jar")));
+        assertFalse(Files.exists(copies.resolve("quorate-checker/1/a-javadoc.jar")));
+        assertFalse(Files.exists(copies.resolve("quorate-judge")));
+        String pom = Files.readString(project.resolve("pom.xml"));
+        assertTrue(pom.contains("${project.basedir}/maven") && !pom.contains(folder.toString()), pom);
         assertFalse(printed.toString(UTF_8).contains("install"), printed::toString);
+    }
+
+    @Test
+    void thePageOnCiShowsTheWorkflowAndInitSaysWhatToFillIn() throws IOException {
+        create(folder);
+        String workflow = Files.readString(folder.resolve(StarterProject.WORKFLOW));
+        assertTrue(Files.readString(Path.of("../../docs/ci.md")).contains(workflow), workflow);
+        assertEquals(workflow.contains("OWNER"), printed.toString(UTF_8).contains("replace OWNER/quorate"));
     }
 
     @Test
