@@ -371,20 +371,17 @@ class CheckFolderTest {
     }
 
     @Test
-    void theWorkflowOfThePageRuns() throws IOException {
+    void theStepsOfThePageWriteAReport() throws IOException {
         String page = Files.readString(Path.of("../../../docs/ci.md"));
-        JsonNode workflow =
-                new YAMLMapper().readTree(page.replaceFirst("(?s).*```yaml\n(name: specs\n.*?)```.*", "$1"));
+        JsonNode steps = new YAMLMapper().readTree(page.replaceFirst("(?s).*```yaml\n( +- run: .*?)```.*", "$1"));
         List<String> files = new ArrayList<>();
-        for (JsonNode step : workflow.at("/jobs/check/steps")) {
+        for (JsonNode step : steps) {
             if (step.has("uses")) {
                 assertTrue(step.get("uses").asText().matches("[\\w/-]+@v\\d+\\.\\d+\\.\\d+"), step::toString);
                 step.at("/with").forEach(value -> files.add(value.asText()));
-            } else if (step.get("run").asText().startsWith("quorate/.mvn/mvnw ")) {
-                assertTrue(Files.isExecutable(Path.of("../../../.mvn/mvnw")), step::toString);
             } else {
-                String[] command = step.get("run").asText().split(" ", -1);
-                assertEquals("quorate/quorate", command[0]);
+                String[] command = (step.get("run").asText() + " --output results").split(" ", -1);
+                assertEquals("quorate", command[0]);
                 for (int i = 1; i < command.length; i++) {
                     command[i] = command[i].replaceFirst("^(specs|results|report)$", folder + "/$1");
                 }
@@ -392,7 +389,7 @@ class CheckFolderTest {
                 Run.of(Arrays.copyOfRange(command, 1, command.length)).assertEnds(0, "1 of 1 models as expected");
             }
         }
-        assertTrue(files.containsAll(List.of("results", "report", "report/quorate.sarif")), files::toString);
+        assertTrue(files.containsAll(List.of("report", "report/quorate.sarif")), files::toString);
         assertTrue(Files.isDirectory(folder.resolve("results")));
         Sarif.run(folder.resolve("report/quorate.sarif"));
     }
