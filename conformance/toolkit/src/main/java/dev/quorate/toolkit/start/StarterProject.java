@@ -33,6 +33,7 @@ public final class StarterProject {
     /** The toolkit, and those of our libraries that it needs. */
     private static final List<String> LIBRARIES = List.of("toolkit", "harness", "checker", "histories", "consensus");
 
+    /** With {@code project.baseUri}, Maven would not find a folder that has a letter such as ü. */
     private static final String REPOSITORY = """
               <repositories>
                 <repository>
@@ -134,7 +135,8 @@ public final class StarterProject {
     }
 
     private static boolean isNeededToBuild(Path file) {
-        return Files.isRegularFile(file) && !file.getFileName().toString().matches(".*-(sources|javadoc)\\.jar.*");
+        return Files.isRegularFile(file)
+                && !file.getFileName().toString().matches(".*-(sources|javadoc|cyclonedx)\\..*");
     }
 
     private static void write(Map<String, byte[]> files, Path folder) throws IOException {
