@@ -24,9 +24,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
 
 /**
  * A TLA+ spec that Java code is compared with. Create it with {@code Quorate.spec}.
@@ -110,8 +107,6 @@ import org.objectweb.asm.Opcodes;
  * To let it return true there, add an overload without the choice.
  */
 public final class Spec {
-    private static final int OUR_RELEASE = 25;
-
     private static final int MOST_STATES = 1_000_000;
 
     /** How much of the model is looked at before random steps begin. It shows which actions need a method. */
@@ -389,16 +384,16 @@ public final class Spec {
     }
 
     /**
-     * We patch TLC with ASM. Lincheck uses it too, and would find no race in a class that it cannot read.
+     * Lincheck reads classes with ASM, and would find no race in a class that it cannot read.
      *
      * @param release the version of Java whose classes it must read
      */
     static void requireAsmFor(int release) {
-        ClassWriter empty = new ClassWriter(0);
-        empty.visit(Opcodes.V17 - 17 + release, 0, "Empty", null, "java/lang/Object", null);
         try {
-            new ClassReader(empty.toByteArray());
-        } catch (IllegalArgumentException e) {
+            var _ = Class.forName("org.objectweb.asm.Opcodes").getField("V" + release);
+        } catch (ClassNotFoundException _) {
+            // Then Lincheck is missing, too, and callFromThreads says so.
+        } catch (NoSuchFieldException e) {
             throw new BadInputException(
                     "the ASM on the class path cannot read classes of Java %d: import a newer org.ow2.asm:asm-bom"
                             .formatted(release),
@@ -407,7 +402,9 @@ public final class Spec {
     }
 
     private Report check(Function<SpecGraph, Start> code) {
-        requireAsmFor(usesThreads ? Runtime.version().feature() : OUR_RELEASE);
+        if (usesThreads) {
+            requireAsmFor(Runtime.version().feature());
+        }
         long began = System.nanoTime();
         SpecFiles files = SpecFiles.find(file, model, library);
         SpecGraph graph = SpecGraph.open(
