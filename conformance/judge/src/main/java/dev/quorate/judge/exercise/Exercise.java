@@ -98,7 +98,6 @@ public record Exercise(Path folder) {
             List<JavaFileObject> sources = new ArrayList<>(List.of(source(BRIDGE), source(GIVEN)));
             files.getJavaFileObjects(own.filter(Exercise::isOwn).sorted().toArray(Path[]::new))
                     .forEach(sources::add);
-            // We add a step limit to the classes, and cannot read those of a JDK that is newer than our libraries.
             List<String> options = List.of(
                     "--release", "25", "-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path"));
             if (!compiler.getTask(messages, classes, null, options, null, sources)

@@ -13,20 +13,18 @@ import dev.quorate.harness.binding.Code;
 import dev.quorate.harness.check.CodeChecks;
 import dev.quorate.harness.search.StepLimit;
 import dev.quorate.harness.transition.StepChecker;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
-import org.objectweb.asm.tree.ClassNode;
+import java.util.regex.Pattern;
 
 /**
  * Checks mutants of the Java code of a protocol against the steps of its spec. The steps do not depend on the code, so
@@ -36,6 +34,9 @@ final class CodeMutation {
     /** The packages of the protocols. Only their classes are changed. */
     private static final List<String> PROTOCOLS =
             List.of("dev.quorate.paxos.", "dev.quorate.raft.", "dev.quorate.replication.", "dev.quorate.zab.");
+
+    /** The name of one of our classes in a constant pool: by itself, or as a part of a descriptor. */
+    private static final Pattern CLASS_NAME = Pattern.compile("dev/quorate/[\\w/$]+");
 
     private final Catalog catalog;
     private final Consumer<String> progress;
@@ -74,16 +75,14 @@ final class CodeMutation {
     /** Adds a class and all that it uses, except for the generated {@code withX} methods. */
     private static void collect(String type, Set<String> types) {
         if (isProtocol(type) && !type.endsWith("Builder$With") && types.add(type)) {
-            Set<String> used = new HashSet<>();
-            Remapper names = new Remapper(Opcodes.ASM9) {
-                @Override
-                public String map(String name) {
-                    used.add(name.replace('/', '.'));
-                    return name;
+            for (PoolEntry entry : ClassFile.of().parse(CodeMutant.bytes(type)).constantPool()) {
+                if (entry instanceof Utf8Entry text) {
+                    CLASS_NAME
+                            .matcher(text)
+                            .results()
+                            .forEach(used -> collect(used.group().replace('/', '.'), types));
                 }
-            };
-            new ClassReader(CodeMutant.bytes(type)).accept(new ClassRemapper(new ClassNode(), names), 0);
-            used.forEach(each -> collect(each, types));
+            }
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.List;
  * <p>An event is tried only with values that the spec accepts somewhere, so let the spec choose an argument freely even
  * where it ignores it. An argument is not varied if, for a type of message, it is constant or equals a field of the
  * message. Each state is rebuilt from the spec's value, so the check cannot see what depends on the order or the
- * identity of your collections. ASM on the class path must have version 9.8 or later.
+ * identity of your collections.
  */
 public final class ProtocolModel {
     /** Where the trace of a failed check is saved. */

@@ -6,18 +6,23 @@ import dev.quorate.core.Protocol;
 import dev.quorate.core.Step;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ChannelRules;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.StackMapTableAttribute;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * Ends the endless loops of code that may be wrong, and tells whether the changed method of a mutant was called at all.
@@ -63,52 +68,45 @@ public final class StepLimit {
 
     /** A class that counts what it does, and marks when the method with a name and a descriptor is called. */
     public static byte[] in(byte[] code, BiPredicate<String, String> isChanged) {
-        ClassWriter changed = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        ClassVisitor visitor = new ClassVisitor(Opcodes.ASM9, changed) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                return new Counting(super.visitMethod(access, name, type, generic, thrown), isChanged.test(name, type));
+        ClassFile files = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
+        return files.transformClass(files.parse(code), (type, member) -> {
+            if (!(member instanceof MethodModel method)) {
+                type.with(member);
+                return;
             }
-        };
-        new ClassReader(code).accept(visitor, 0);
-        return changed.toByteArray();
+            boolean marks = isChanged.test(
+                    method.methodName().stringValue(), method.methodType().stringValue());
+            type.transformMethod(method, (changed, element) -> {
+                if (element instanceof CodeModel old) {
+                    changed.withCode(body -> writeCounting(body, old, marks));
+                } else {
+                    changed.with(element);
+                }
+            });
+        });
     }
 
-    private static final class Counting extends MethodVisitor {
-        private final boolean isChanged;
-        private final Set<Label> passed = new HashSet<>();
-
-        Counting(MethodVisitor method, boolean isChanged) {
-            super(Opcodes.ASM9, method);
-            this.isChanged = isChanged;
+    private static void writeCounting(CodeBuilder body, CodeModel old, boolean isChanged) {
+        insert(body, "count");
+        if (isChanged) {
+            insert(body, "call");
         }
-
-        @Override
-        public void visitCode() {
-            super.visitCode();
-            insert("count");
-            if (isChanged) {
-                insert("call");
+        Set<Label> passed = new HashSet<>();
+        for (CodeElement element : old) {
+            if (element instanceof LabelTarget target) {
+                passed.add(target.label());
+            } else if (element instanceof BranchInstruction jump && passed.contains(jump.target())) {
+                insert(body, "count");
             }
+            body.with(element);
         }
+        // The old frames still hold. Computing new ones would need a student's other classes, which are only in memory.
+        old.findAttribute(Attributes.stackMapTable())
+                .ifPresent(frames -> body.with(StackMapTableAttribute.of(frames.entries())));
+    }
 
-        @Override
-        public void visitLabel(Label label) {
-            super.visitLabel(label);
-            passed.add(label);
-        }
-
-        @Override
-        public void visitJumpInsn(int opcode, Label label) {
-            if (passed.contains(label)) {
-                insert("count");
-            }
-            super.visitJumpInsn(opcode, label);
-        }
-
-        private void insert(String call) {
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(StepLimit.class), call, "()V", false);
-        }
+    private static void insert(CodeBuilder body, String call) {
+        body.invokestatic(ClassDesc.of(StepLimit.class.getName()), call, ConstantDescs.MTD_void);
     }
 
     /** A binding whose protocol starts to count at zero in each step. */
