@@ -16,9 +16,5 @@
       <groupId>dev.quorate</groupId>
       <artifactId>quorate-consensus</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-    </dependency>
   </dependencies>
 </project>

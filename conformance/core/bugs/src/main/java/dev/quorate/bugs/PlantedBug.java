@@ -1,9 +1,29 @@
 package dev.quorate.bugs;
 
+import static java.lang.constant.ConstantDescs.CD_CallSite;
+import static java.lang.constant.ConstantDescs.CD_MethodHandle;
+import static java.lang.constant.ConstantDescs.CD_MethodType;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassElement;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.DynamicCallSiteDesc;
+import java.lang.constant.MethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.LambdaMetafactory;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -13,15 +33,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.GeneratorAdapter;
 
 /**
  * A class in which a bug takes the place of one method. The bug is a static method, compiled like any other code:
@@ -36,9 +47,9 @@ import org.objectweb.asm.commons.GeneratorAdapter;
  * then the object, if that method is not static. The real class stays as it is.
  */
 public final class PlantedBug {
-    private static final Type ORIGINAL = Type.getType(Original.class);
-    private static final Type OBJECT = Type.getType(Object.class);
-    private static final Type CALL = Type.getMethodType(OBJECT, Type.getType(Object[].class));
+    private static final MethodTypeDesc CALL = typeOf(Object.class, Object[].class);
+    private static final DirectMethodHandleDesc LAMBDAS = ConstantDescs.ofCallsiteBootstrap(
+            named(LambdaMetafactory.class), "metafactory", CD_CallSite, CD_MethodType, CD_MethodHandle, CD_MethodType);
 
     /** The name of the class with the bug. */
     private final String type;
@@ -83,9 +94,7 @@ public final class PlantedBug {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         bug + " takes the place of no method " + method + " of " + type.getName()));
-        ClassWriter changed = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        new ClassReader(code).accept(new Planter(changed, target, bug, switchName), 0);
-        return changed.toByteArray();
+        return ClassFile.of().transformClass(ClassFile.of().parse(code), new Planter(target, bug, switchName));
     }
 
     /** Writes the class to a folder, to put before the others in the class path of a process. */
@@ -158,127 +167,123 @@ public final class PlantedBug {
         }
     }
 
+    private static ClassDesc named(Class<?> type) {
+        return ClassDesc.ofDescriptor(type.descriptorString());
+    }
+
+    private static MethodTypeDesc typeOf(Class<?> result, Class<?>... parameters) {
+        return MethodType.methodType(result, parameters).describeConstable().orElseThrow();
+    }
+
     /** Renames the correct method, and gives its name to one that calls the bug. */
-    private static final class Planter extends ClassVisitor {
+    private static final class Planter implements ClassTransform {
         private final Method target;
         private final Method bug;
-        private final Type owner;
+        private final ClassDesc owner;
+        private final MethodTypeDesc type;
         private final boolean isStatic;
         private final Optional<String> switchName;
 
         /** The start of the names of the new methods. Several bugs may be planted in the same method. */
         private final String prefix;
 
-        Planter(ClassVisitor changed, Method target, Method bug, Optional<String> switchName) {
-            super(Opcodes.ASM9, changed);
+        Planter(Method target, Method bug, Optional<String> switchName) {
             this.target = target;
             this.bug = bug;
             this.switchName = switchName;
             prefix = target.getName() + "$" + bug.getDeclaringClass().getSimpleName() + "$" + bug.getName();
-            owner = Type.getType(target.getDeclaringClass());
+            owner = named(target.getDeclaringClass());
+            type = typeOf(target.getReturnType(), target.getParameterTypes());
             isStatic = Modifier.isStatic(target.getModifiers());
         }
 
         @Override
-        public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-            if (!name.equals(target.getName()) || !type.equals(Type.getMethodDescriptor(target))) {
-                return super.visitMethod(access, name, type, generic, thrown);
+        public void accept(ClassBuilder changed, ClassElement element) {
+            if (!(element instanceof MethodModel method
+                    && method.methodName().equalsString(target.getName())
+                    && method.methodTypeSymbol().equals(type))) {
+                changed.with(element);
+                return;
             }
-            int scope = isStatic ? Opcodes.ACC_STATIC : 0;
-            GeneratorAdapter replacement = method(access, name, type);
-            switchName.ifPresent(bugName -> returnUnlessOn(replacement, bugName));
-            callBug(replacement);
-            callOriginal(method(Opcodes.ACC_PRIVATE | scope, prefix + "$call", CALL.getDescriptor()));
-            return super.visitMethod(Opcodes.ACC_PRIVATE | scope, prefix + "$correct", type, generic, thrown);
+            var correct = method.code().orElseThrow();
+            int hidden = ClassFile.ACC_PRIVATE | (isStatic ? ClassFile.ACC_STATIC : 0);
+            changed.withMethodBody(target.getName(), type, method.flags().flagsMask(), this::callBug);
+            changed.withMethodBody(prefix + "$call", CALL, hidden, this::callOriginal);
+            changed.withMethod(prefix + "$correct", type, hidden, copy -> copy.with(correct));
         }
 
-        private GeneratorAdapter method(int access, String name, String type) {
-            GeneratorAdapter method =
-                    new GeneratorAdapter(super.visitMethod(access, name, type, null, null), access, name, type);
-            method.visitCode();
-            return method;
+        private void returnUnlessOn(CodeBuilder code, String name) {
+            code.loadConstant(name).invokestatic(named(BugSwitch.class), "isOn", typeOf(boolean.class, String.class));
+            code.ifThen(Opcode.IFEQ, off -> {
+                loadThis(off);
+                loadArguments(off);
+                invokeCorrect(off);
+                off.return_(TypeKind.from(type.returnType()));
+            });
         }
 
-        private void returnUnlessOn(GeneratorAdapter method, String name) {
-            Label on = method.newLabel();
-            method.push(name);
-            method.invokeStatic(
-                    Type.getType(BugSwitch.class), org.objectweb.asm.commons.Method.getMethod("boolean isOn(String)"));
-            method.ifZCmp(GeneratorAdapter.NE, on);
-            if (!isStatic) {
-                method.loadThis();
-            }
-            method.loadArgs();
-            invokeCorrect(method);
-            method.returnValue();
-            method.mark(on);
-            method.getDelegate().visitFrame(Opcodes.F_SAME, 0, null, 0, null);
-        }
-
-        private void callBug(GeneratorAdapter method) {
+        private void callBug(CodeBuilder code) {
+            switchName.ifPresent(name -> returnUnlessOn(code, name));
             if (takesOriginal(bug)) {
-                if (!isStatic) {
-                    method.loadThis();
-                }
-                method.invokeDynamic(
-                        "call",
-                        isStatic ? Type.getMethodDescriptor(ORIGINAL) : Type.getMethodDescriptor(ORIGINAL, owner),
-                        lambdas(),
-                        CALL,
-                        new Handle(
-                                isStatic ? Opcodes.H_INVOKESTATIC : Opcodes.H_INVOKESPECIAL,
-                                owner.getInternalName(),
-                                prefix + "$call",
-                                CALL.getDescriptor(),
-                                false),
-                        CALL);
+                loadThis(code);
+                var kind = isStatic ? DirectMethodHandleDesc.Kind.STATIC : DirectMethodHandleDesc.Kind.SPECIAL;
+                var body = MethodHandleDesc.ofMethod(kind, owner, prefix + "$call", CALL);
+                var capture = isStatic ? typeOf(Original.class) : typeOf(Original.class, target.getDeclaringClass());
+                code.invokedynamic(DynamicCallSiteDesc.of(LAMBDAS, "call", capture, CALL, body, CALL));
             }
             if (takesObject(target, bug)) {
-                method.loadThis();
+                loadThis(code);
             }
-            method.loadArgs();
-            method.invokeStatic(Type.getType(bug.getDeclaringClass()), org.objectweb.asm.commons.Method.getMethod(bug));
-            method.returnValue();
-            method.endMethod();
+            loadArguments(code);
+            MethodTypeDesc bugType = typeOf(bug.getReturnType(), bug.getParameterTypes());
+            code.invokestatic(named(bug.getDeclaringClass()), bug.getName(), bugType);
+            code.return_(TypeKind.from(type.returnType()));
         }
 
         /** The body of {@link Original#call}: takes the arguments from an array. */
-        private void callOriginal(GeneratorAdapter method) {
-            if (!isStatic) {
-                method.loadThis();
+        private void callOriginal(CodeBuilder code) {
+            loadThis(code);
+            for (int i = 0; i < type.parameterCount(); i++) {
+                code.aload(code.parameterSlot(0)).loadConstant(i).aaload();
+                unbox(code, target.getParameterTypes()[i]);
             }
-            Type[] types = Type.getArgumentTypes(target);
-            for (int i = 0; i < types.length; i++) {
-                method.loadArg(0);
-                method.push(i);
-                method.arrayLoad(OBJECT);
-                method.unbox(types[i]);
+            invokeCorrect(code);
+            Class<?> result = target.getReturnType();
+            if (result == void.class) {
+                code.aconst_null();
+            } else if (result.isPrimitive()) {
+                code.invokestatic(named(boxed(result)), "valueOf", typeOf(boxed(result), result));
             }
-            invokeCorrect(method);
-            method.valueOf(Type.getReturnType(target));
-            method.returnValue();
-            method.endMethod();
+            code.areturn();
         }
 
-        private void invokeCorrect(GeneratorAdapter method) {
-            org.objectweb.asm.commons.Method correct =
-                    new org.objectweb.asm.commons.Method(prefix + "$correct", Type.getMethodDescriptor(target));
-            if (isStatic) {
-                method.invokeStatic(owner, correct);
+        private static void unbox(CodeBuilder code, Class<?> wanted) {
+            if (wanted.isPrimitive()) {
+                ClassDesc box = named(Number.class.isAssignableFrom(boxed(wanted)) ? Number.class : boxed(wanted));
+                code.checkcast(box).invokevirtual(box, wanted.getName() + "Value", typeOf(wanted));
             } else {
-                method.invokeVirtual(owner, correct);
+                code.checkcast(named(wanted));
             }
         }
 
-        private static Handle lambdas() {
-            return new Handle(
-                    Opcodes.H_INVOKESTATIC,
-                    "java/lang/invoke/LambdaMetafactory",
-                    "metafactory",
-                    "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;"
-                            + "Ljava/lang/invoke/MethodType;Ljava/lang/invoke/MethodHandle;"
-                            + "Ljava/lang/invoke/MethodType;)Ljava/lang/invoke/CallSite;",
-                    false);
+        private static Class<?> boxed(Class<?> primitive) {
+            return MethodType.methodType(primitive).wrap().returnType();
+        }
+
+        private void loadThis(CodeBuilder code) {
+            if (!isStatic) {
+                code.aload(0);
+            }
+        }
+
+        private void loadArguments(CodeBuilder code) {
+            for (int i = 0; i < type.parameterCount(); i++) {
+                code.loadLocal(TypeKind.from(type.parameterType(i)), code.parameterSlot(i));
+            }
+        }
+
+        private void invokeCorrect(CodeBuilder code) {
+            code.invoke(isStatic ? Opcode.INVOKESTATIC : Opcode.INVOKEVIRTUAL, owner, prefix + "$correct", type, false);
         }
     }
 
