@@ -352,7 +352,7 @@
         <version>${zookeeper.version}</version>
       </dependency>
       <dependency>
-        <!-- Changes two of TLC's classes as they are loaded, and plants bugs. JaCoCo, PIT and Lincheck bring it, too. -->
+        <!-- JaCoCo, PIT and Lincheck want different versions. Our own code uses java.lang.classfile. -->
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm-bom</artifactId>
         <version>${asm.version}</version>

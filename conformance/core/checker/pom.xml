@@ -47,10 +47,6 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>quorate-testing</artifactId>
       <scope>test</scope>

@@ -1,6 +1,14 @@
 package dev.quorate.checker.model;
 
 import java.io.IOException;
+import java.lang.classfile.Annotation;
+import java.lang.classfile.AnnotationValue;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +23,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.objectweb.asm.AnnotationVisitor;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
+import java.util.stream.StreamSupport;
 
 /** The Java classes of the CommunityModules. They need a newer TLC, and the compiler has its own code for them. */
 final class CommunityClasses {
@@ -58,10 +61,6 @@ final class CommunityClasses {
 
     private static final Pattern LINKING = Pattern.compile(
             "java/lang/(Throwable|(Linkage|NoClassDefFound|NoSuchMethod)?Error|(ClassNotFound|ReflectiveOperation)?Exception)");
-
-    // The tags in the constant pool: of a class, and of the fields and methods that are used.
-    private static final Set<Integer> CLASS = Set.of(7);
-    private static final Set<Integer> MEMBERS = Set.of(9, 10, 11);
 
     private static final Map<String, List<Overridden>> IN_JARS = new ConcurrentHashMap<>();
 
@@ -115,8 +114,9 @@ final class CommunityClasses {
     private static List<Overridden> read(Path entry) {
         List<Overridden> found = new ArrayList<>();
         try {
-            for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX), CLASS)) {
-                for (Map<String, Object> mark : annotationsIn(Library.read(entry, type + ".class"))) {
+            for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX), ClassEntry.class)) {
+                for (Annotation annotation : annotationsIn(Library.read(entry, type + ".class"))) {
+                    Map<String, Object> mark = valuesOf(annotation);
                     if (mark.get("module") instanceof String module) {
                         found.add(
                                 new Overridden(type, module, mark.getOrDefault("identifier", mark.get("definition"))));
@@ -140,11 +140,12 @@ final class CommunityClasses {
             Deque<byte[]> called = new ArrayDeque<>(List.of(Library.read(entry, ModuleFiles.INDEX)));
             while (!called.isEmpty()) {
                 byte[] code = called.poll();
-                if (classesIn(code, CLASS).stream().anyMatch(LINKING.asMatchPredicate())) {
+                if (classesIn(code, ClassEntry.class).stream().anyMatch(LINKING.asMatchPredicate())) {
                     return true;
                 }
-                for (String type :
-                        classesIn(code, MEMBERS).stream().filter(seen::add).toList()) {
+                for (String type : classesIn(code, MemberRefEntry.class).stream()
+                        .filter(seen::add)
+                        .toList()) {
                     for (Path other : library) {
                         called.add(Library.read(other, type + ".class"));
                     }
@@ -160,44 +161,39 @@ final class CommunityClasses {
         return new BadInputException(entry + ": cannot read its Java overrides: " + e.getMessage(), e);
     }
 
-    /** The values of each annotation of a method. */
-    private static List<Map<String, Object>> annotationsIn(byte[] code) {
-        List<Map<String, Object>> found = new ArrayList<>();
-        AnnotationVisitor values = new AnnotationVisitor(Opcodes.ASM9) {
-            @Override
-            public void visit(String name, Object value) {
-                found.getLast().put(name, value);
-            }
-        };
-        MethodVisitor marks = new MethodVisitor(Opcodes.ASM9) {
-            @Override
-            public AnnotationVisitor visitAnnotation(String type, boolean isVisible) {
-                found.add(new HashMap<>());
-                return values;
-            }
-        };
-        ClassVisitor methods = new ClassVisitor(Opcodes.ASM9) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                return marks;
-            }
-        };
-        if (code.length > 0) {
-            new ClassReader(code).accept(methods, ClassReader.SKIP_CODE);
+    /** The annotations of all methods. */
+    private static List<Annotation> annotationsIn(byte[] code) {
+        List<Annotation> found = new ArrayList<>();
+        for (MethodModel method : code.length == 0
+                ? List.<MethodModel>of()
+                : ClassFile.of().parse(code).methods()) {
+            method.findAttribute(Attributes.runtimeVisibleAnnotations())
+                    .ifPresent(all -> found.addAll(all.annotations()));
+            method.findAttribute(Attributes.runtimeInvisibleAnnotations())
+                    .ifPresent(all -> found.addAll(all.annotations()));
         }
         return found;
     }
 
-    private static List<String> classesIn(byte[] code, Set<Integer> tags) {
+    private static Map<String, Object> valuesOf(Annotation annotation) {
+        Map<String, Object> values = new HashMap<>();
+        for (var element : annotation.elements()) {
+            if (element.value() instanceof AnnotationValue.OfConstant constant) {
+                values.put(element.name().stringValue(), constant.resolvedValue());
+            }
+        }
+        return values;
+    }
+
+    /** The classes that one kind of entry in the constant pool names: all classes, or the owners of used fields and methods. */
+    private static List<String> classesIn(byte[] code, Class<? extends PoolEntry> kind) {
         if (code.length == 0) {
             return List.of();
         }
-        ClassReader reader = new ClassReader(code);
-        char[] buffer = new char[reader.getMaxStringLength()];
-        return IntStream.range(1, reader.getItemCount())
-                .map(reader::getItem)
-                .filter(at -> at > 0 && tags.contains(reader.readByte(at - 1)))
-                .mapToObj(at -> tags.equals(CLASS) ? reader.readUTF8(at, buffer) : reader.readClass(at, buffer))
+        return StreamSupport.stream(ClassFile.of().parse(code).constantPool().spliterator(), false)
+                .filter(kind::isInstance)
+                .map(entry -> entry instanceof MemberRefEntry member ? member.owner() : (ClassEntry) entry)
+                .map(ClassEntry::asInternalName)
                 .toList();
     }
 }

@@ -1,12 +1,20 @@
 package dev.quorate.checker.tlc;
 
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodBuilder;
+import java.lang.classfile.MethodElement;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.attribute.StackMapTableAttribute;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /**
  * The changes to the bundled parsers of TLA+ and PlusCal, from which the compiler gets its trees. They apply only in a
@@ -25,12 +33,12 @@ final class ParserPatches {
                     code -> call(code, FIXES, "nextOfToken", "(Ltla2sany/parser/SimpleCharStream;)C")),
             "pcal/ParseAlgorithm",
             new Patch("SubstituteInStmt(", "", code -> {
-                load(code, 0, 1, 2);
+                code.aload(0).aload(1).aload(2);
                 call(code, FIXES, "refuseCapture", "(Lpcal/AST;Ljava/util/List;Ljava/util/List;)V");
             }),
             "pcal/PcalFixIDs",
             new Patch("FixCallGoto(", "UseThis", code -> {
-                load(code, 0);
+                code.aload(0);
                 call(
                         code,
                         FIXES,
@@ -39,14 +47,16 @@ final class ParserPatches {
             }),
             "tla2sany/modanalyzer/ParseUnit",
             new Patch("parseFile(", "parse", code -> {
-                load(code, 0);
-                code.visitFieldInsn(
-                        Opcodes.GETFIELD, "tla2sany/modanalyzer/ParseUnit", "nis", "Lutil/NamedInputStream;");
+                code.aload(0)
+                        .getfield(
+                                ClassDesc.of("tla2sany.modanalyzer.ParseUnit"),
+                                "nis",
+                                ClassDesc.of("util.NamedInputStream"));
                 call(code, TREES, "parse", "(Ltla2sany/st/ParseTree;Lutil/NamedInputStream;)Z");
             }),
             "util/InternTable",
             new Patch("put(Ljava/lang/String;", "", code -> {
-                load(code, 1);
+                code.aload(1);
                 call(code, TREES, "note", "(Ljava/lang/String;)V");
             }));
 
@@ -56,26 +66,34 @@ final class ParserPatches {
      * @param method its name, and the beginning of its descriptor
      * @param called the name of the method whose calls the code replaces; empty if it runs at the start
      */
-    private record Patch(String method, String called, Consumer<MethodVisitor> code) {
-        MethodVisitor before(MethodVisitor writer) {
-            return new MethodVisitor(Opcodes.ASM9, writer) {
-                @Override
-                public void visitCode() {
-                    super.visitCode();
-                    if (called.isEmpty()) {
-                        code.accept(writer);
-                    }
-                }
+    private record Patch(String method, String called, Consumer<CodeBuilder> code) implements MethodTransform {
+        boolean isFor(MethodModel one) {
+            return (one.methodName().stringValue() + one.methodType().stringValue()).startsWith(method);
+        }
 
-                @Override
-                public void visitMethodInsn(int opcode, String owner, String name, String types, boolean isInterface) {
-                    if (name.equals(called)) {
-                        code.accept(writer);
-                    } else {
-                        super.visitMethodInsn(opcode, owner, name, types, isInterface);
-                    }
+        @Override
+        public void accept(MethodBuilder changed, MethodElement element) {
+            if (element instanceof CodeModel old) {
+                changed.withCode(body -> write(body, old));
+            } else {
+                changed.with(element);
+            }
+        }
+
+        private void write(CodeBuilder body, CodeModel old) {
+            if (called.isEmpty()) {
+                code.accept(body);
+            }
+            old.forEach(element -> {
+                if (element instanceof InvokeInstruction call && call.name().equalsString(called)) {
+                    code.accept(body);
+                } else {
+                    body.with(element);
                 }
-            };
+            });
+            // The old frames still hold. Computing new ones would load TLC's classes outside the TlcLoader.
+            old.findAttribute(Attributes.stackMapTable())
+                    .ifPresent(frames -> body.with(StackMapTableAttribute.of(frames.entries())));
         }
     }
 
@@ -87,29 +105,11 @@ final class ParserPatches {
         if (patch == null) {
             return code;
         }
-
-        ClassReader reader = new ClassReader(code);
-        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(
-                new ClassVisitor(Opcodes.ASM9, writer) {
-                    @Override
-                    public MethodVisitor visitMethod(
-                            int access, String name, String types, String generic, String[] thrown) {
-                        MethodVisitor next = super.visitMethod(access, name, types, generic, thrown);
-                        return (name + types).startsWith(patch.method) ? patch.before(next) : next;
-                    }
-                },
-                0);
-        return writer.toByteArray();
+        ClassFile files = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
+        return files.transformClass(files.parse(code), ClassTransform.transformingMethods(patch::isFor, patch));
     }
 
-    private static void load(MethodVisitor code, int... parameters) {
-        for (int parameter : parameters) {
-            code.visitVarInsn(Opcodes.ALOAD, parameter);
-        }
-    }
-
-    private static void call(MethodVisitor code, String owner, String name, String types) {
-        code.visitMethodInsn(Opcodes.INVOKESTATIC, owner, name, types, false);
+    private static void call(CodeBuilder code, String owner, String name, String types) {
+        code.invokestatic(ClassDesc.ofInternalName(owner), name, MethodTypeDesc.ofDescriptor(types));
     }
 }
