@@ -36,15 +36,5 @@
       <artifactId>slf4j-jdk14</artifactId>
       <version>1.7.36</version>
     </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>9.7.1</version>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-      <version>9.7.1</version>
-    </dependency>
   </dependencies>
 </project>

@@ -3,6 +3,11 @@ package dev.quorate.judge.rafts.jraft;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,10 +21,6 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.SimpleRemapper;
 
 /** The threads and the clock of one node, from its start to its crash. All tasks run on the caller's thread. */
 public final class Machine {
@@ -98,13 +99,18 @@ public final class Machine {
 
     /** Loads the library's class Utils, which is its clock, with this class in place of {@link System}. */
     private static void redirectClock() {
+        var library = ClassHierarchyResolver.ofResourceParsing(Endpoint.class.getClassLoader());
+        ClassFile files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(library));
+        ClassTransform redirect = ClassTransform.transformingMethodBodies((code, element) -> {
+            if (element instanceof InvokeInstruction call && call.owner().name().equalsString("java/lang/System")) {
+                code.invokestatic(ClassDesc.of(Machine.class.getName()), call.name().stringValue(), call.typeSymbol());
+            } else {
+                code.with(element);
+            }
+        });
         try (InputStream utils = Endpoint.class.getResourceAsStream("Utils.class")) {
-            ClassWriter redirected = new ClassWriter(0);
-            var names = new SimpleRemapper(
-                    "java/lang/System", Machine.class.getName().replace('.', '/'));
-            new ClassReader(utils).accept(new ClassRemapper(redirected, names), 0);
             MethodHandles.privateLookupIn(Endpoint.class, MethodHandles.lookup())
-                    .defineClass(redirected.toByteArray());
+                    .defineClass(files.transformClass(files.parse(utils.readAllBytes()), redirect));
         } catch (IOException | IllegalAccessException e) {
             throw new LinkageError("cannot redirect the clock", e);
         }
