@@ -27,8 +27,10 @@
       <artifactId>quorate-histories</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for the commands. It brings ASM, which must not reach the toolkit's users. -->
       <groupId>org.jacoco</groupId>
       <artifactId>org.jacoco.core</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>

@@ -29,6 +29,11 @@
       <artifactId>quorate-bugs</artifactId>
     </dependency>
     <dependency>
+      <!-- For the harness's BranchCoverage. -->
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
