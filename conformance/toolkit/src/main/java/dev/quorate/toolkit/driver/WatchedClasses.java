@@ -148,7 +148,7 @@ final class WatchedClasses {
             if (!Unwatched.isOfJdk(type) && !onlyEncloses(type)) {
                 throw new BadInputException(
                         ("underThreads() cannot judge %s: Lincheck cannot watch %s. Split its longest method or"
-                                        + " constructor. If you use another ASM than 9.10.1, try that version")
+                                        + " constructor. If your ASM is 9.11 or later, try 9.10.1")
                                 .formatted(code, type.getName()));
             }
         }
