@@ -172,7 +172,7 @@ final class TlcReport implements AutoCloseable {
                                 + " completed. No error has been found.");
             }
         }
-        statistics.ifPresent(this::summary);
+        statistics.ifPresent(all -> summary(outcome.model(), all));
         return hasFailed || result.verdict() == Verdict.INVALID
                 ? result.exitStatus()
                 : outcome.status() == Status.OK ? 0 : UNDECIDED;
@@ -247,20 +247,22 @@ final class TlcReport implements AutoCloseable {
         });
     }
 
-    /** The action of a step, with its arguments. If its place is not known, it is the top of the root module. */
+    /** The action of a step, with its arguments. */
     private Label actionOf(Model model, TlcResult result, int step) {
         List<String> names = result.details().actions();
         String call = step < names.size() && !names.get(step).equals(Details.UNKNOWN) ? names.get(step) : "Next";
+        Place place = statistics.stream()
+                .flatMap(counts -> counts.actions().stream().map(Statistics.Count::action))
+                .filter(action -> call.split("\\(", 2)[0].equals(action.name()))
+                .map(Label::place)
+                .reduce(Place.NOWHERE, (_, last) -> last);
+        return placed(model, new Label(call, place));
+    }
+
+    /** An action without a known place gets the top of the root module. */
+    private static Label placed(Model model, Label action) {
         Place top = new Place(model.module().getFileName().toString().replace(".tla", ""), 1, 1);
-        return new Label(
-                call,
-                statistics.stream()
-                        .flatMap(counts -> counts.actions().stream().map(Statistics.Count::action))
-                        .filter(action -> call.split("\\(", 2)[0].equals(action.name())
-                                && !action.place().equals(Place.NOWHERE))
-                        .map(Label::place)
-                        .findFirst()
-                        .orElse(top));
+        return action.place().equals(Place.NOWHERE) ? new Label(action.name(), top) : action;
     }
 
     private static String textOf(Label action) {
@@ -270,13 +272,16 @@ final class TlcReport implements AutoCloseable {
                 .formatted(action.name(), at.line(), at.column(), at.line(), end, at.module());
     }
 
-    private void summary(Statistics all) {
+    private void summary(Model model, Statistics all) {
         if (given.showsCoverage && !all.actions().isEmpty()) {
             say(2201, INFO, "The coverage statistics at " + now());
             for (Statistics.Count count : all.actions()) {
-                if (!count.action().place().equals(Place.NOWHERE)) {
+                if (count.generated() > 0 || !count.action().place().equals(Place.NOWHERE)) {
                     int code = count.equals(all.actions().getFirst()) ? 2773 : 2772;
-                    say(code, INFO, textOf(count.action()) + ": " + count.distinct() + ":" + count.generated());
+                    say(
+                            code,
+                            INFO,
+                            textOf(placed(model, count.action())) + ": " + count.distinct() + ":" + count.generated());
                 }
             }
             say(2202, INFO, "End of statistics.");

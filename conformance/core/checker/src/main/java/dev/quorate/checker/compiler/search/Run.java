@@ -279,7 +279,7 @@ final class Run {
                 .onlyTested(String.format(
                         Locale.ROOT,
                         "random behaviours of %.1f steps on average, with %s",
-                        (double) simulation.taken() / walks.behaviours(),
+                        (double) simulation.taken() / simulation.statistics().behaviours(),
                         walks));
         return model.liveness().isEmpty()
                 ? result

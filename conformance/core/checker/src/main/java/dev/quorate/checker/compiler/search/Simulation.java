@@ -131,6 +131,12 @@ final class Simulation {
             }
         } catch (Failure | StackOverflowError e) {
             end(Problem.of(e));
+        } catch (TimeLimit.Over e) {
+            // A simulation without a number of behaviours is meant to end like this.
+            if (walks.behaviours() < Integer.MAX_VALUE || begun < 2) {
+                throw e;
+            }
+            Thread.interrupted();
         }
         return Optional.ofNullable(found).map(new SelfCheck(model, program)::confirmed);
     }
