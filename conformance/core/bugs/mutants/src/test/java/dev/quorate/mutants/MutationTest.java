@@ -141,7 +141,7 @@ class MutationTest {
     @Tag("long")
     @Test
     void badInputIsReportedInOneMessage() {
-        Run.of("mutants", "raft", "--only", "code", "--resumable", "target").assertEnds(2, "--resumable has no effect");
+
         Run.of("mutants", "raaft").assertEnds(2, "there is no Java code for \"raaft\"");
         Run.of("mutants", "histories/Raft").assertEnds(2, "there is no class \"Raft\" in conformance/core/histories/");
         Run.of("mutants", "--only", "spec", "histories").assertEnds(2, "histories has no spec");

@@ -88,7 +88,18 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                 hasModels |= !all.isEmpty();
                 models.addAll(plain);
                 if (Files.exists(files.resolve(FaultsFile.NAME)) && (all.isEmpty() || !plain.isEmpty())) {
-                    models.addAll(FaultsFile.read(files.resolve(FaultsFile.NAME), plain, isWanted, modules));
+                    Path faults = files.resolve(FaultsFile.NAME);
+                    try {
+                        models.addAll(FaultsFile.read(faults, plain, isWanted, modules));
+                    } catch (BadInputException e) {
+                        // Nobody knows which of these specs lack models now.
+                        Stream<String> specs = plain.isEmpty()
+                                ? Stream.of(folder.getFileName().toString())
+                                : plain.stream().map(Model::spec);
+                        specs.distinct()
+                                .forEach(spec ->
+                                        models.add(Model.broken(spec, FaultsFile.NAME, faults, e.getMessage())));
+                    }
                 }
             }
         }
@@ -187,15 +198,21 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
 
     /** Editors look for a configuration with the name of its module. A link or a copy gives that name to a model beside it. */
     private static boolean isSecondName(Path file) {
-        boolean isNamedForEditors = Files.exists(Path.of(file.toString().replaceFirst("cfg$", "tla")));
-        return (isNamedForEditors || Files.isSymbolicLink(file))
+        if (Files.isSymbolicLink(file)) {
+            return list(file.getParent()).stream()
+                    .anyMatch(other -> !Files.isSymbolicLink(other) && isSame(file, other) && isModel(other));
+        }
+        return hasNamesake(file)
                 && list(file.getParent()).stream()
                         .filter(other -> other.toString().endsWith(".cfg")
-                                && !other.equals(file)
-                                && !Files.isSymbolicLink(other))
-                        .filter(other -> Files.isSymbolicLink(file)
-                                || !Files.exists(Path.of(other.toString().replaceFirst("cfg$", "tla"))))
+                                && other.toFile().length() == file.toFile().length()
+                                && !Files.isSymbolicLink(other)
+                                && !hasNamesake(other))
                         .anyMatch(other -> TextFile.readLeniently(other).equals(TextFile.readLeniently(file)));
+    }
+
+    private static boolean hasNamesake(Path configuration) {
+        return Files.exists(Path.of(configuration.toString().replaceFirst("cfg$", "tla")));
     }
 
     /** Whether two paths lead to one file. */
@@ -306,6 +323,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         for (String selector : selectors) {
             List<Model> named = named(selector);
             if (named.isEmpty()) {
+                named(selector.replaceFirst("/.*", "/" + FaultsFile.NAME)).forEach(Model::requireReadable);
                 Set<String> names = specs();
                 models.forEach(model -> names.add(model.id()));
                 throw new BadInputException("there is no spec or model \"" + selector + "\" in " + root

@@ -94,15 +94,17 @@ public final class Differences {
     }
 
     private void sequences(String path, List<Value> wanted, List<Value> found) {
-        int common = Math.min(wanted.size(), found.size());
-        for (int i = 0; i < common; i++) {
-            compare(path + "[" + (i + 1) + "]", wanted.get(i), found.get(i));
-        }
         String both =
                 "%s: %s %s, %s %s".formatted(path, wantedBy, Value.sequence(wanted), foundIn, Value.sequence(found));
         if (wanted.size() != found.size() && both.length() <= LONGEST_VALUE) {
             lines.add(both);
-        } else if (wanted.size() != found.size()) {
+            return;
+        }
+        int common = Math.min(wanted.size(), found.size());
+        for (int i = 0; i < common; i++) {
+            compare(path + "[" + (i + 1) + "]", wanted.get(i), found.get(i));
+        }
+        if (wanted.size() != found.size()) {
             boolean isLonger = wanted.size() > common;
             List<Value> rest = (isLonger ? wanted : found).subList(common, Math.max(wanted.size(), found.size()));
             lines.add("%s: %s has %d elements, %s %d; the last: %s"

@@ -22,6 +22,10 @@ class FaultsFileTest {
     private Path specs;
 
     private Model read(String faults) throws IOException {
+        return catalog(faults).select(List.of("clock/late"), Size.SMALL).getFirst();
+    }
+
+    private Catalog catalog(String faults) throws IOException {
         Path models = Files.createDirectories(specs.resolve("clock/models"));
         Files.writeString(specs.resolve("clock/Clock.tla"), "CONSTANTS Node, Hours, Label\nTick == 1 Skip == 2");
         Files.writeString(models.resolve("small.cfg"), """
@@ -35,7 +39,7 @@ class FaultsFileTest {
                 PROPERTY Cycles
                 """);
         Files.writeString(models.resolve("faults.yaml"), faults);
-        return Catalog.read(specs).select(List.of("clock/late"), Size.SMALL).get(0);
+        return Catalog.read(specs);
     }
 
     @Test
@@ -125,7 +129,9 @@ class FaultsFileTest {
             just words                                                                | expected entries
             """)
     void aMistakeIsNamed(String faults, String message) {
-        String found = assertThrows(BadInputException.class, () -> read(faults)).getMessage();
+        String found = assertThrows(
+                        BadInputException.class, () -> catalog(faults).models().forEach(Model::requireReadable))
+                .getMessage();
         assertTrue(found.contains(message), found);
     }
 }

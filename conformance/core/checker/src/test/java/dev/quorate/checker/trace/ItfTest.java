@@ -55,7 +55,7 @@ class ItfTest {
 
     @Test
     void theTextIsEasyToReadAndToCompare() {
-        assertEquals(TEXT, Itf.print(trace()));
+        assertEquals(TEXT, Itf.printForPage(trace()));
     }
 
     @Test
@@ -74,7 +74,7 @@ class ItfTest {
         Path file = folder.resolve("new/a.itf.json");
         Itf.write(trace(), file);
         Itf.write(trace(), file);
-        assertEquals(TEXT, Files.readString(file, StandardCharsets.UTF_8));
+        assertEquals(Itf.print(trace()), Files.readString(file, StandardCharsets.UTF_8));
         assertEquals(trace(), Itf.read(file));
         try (var files = Files.list(file.getParent())) {
             assertEquals(List.of(file), files.toList());
@@ -248,7 +248,7 @@ class ItfTest {
     /** The text of two values, written as a sequence. */
     private static String written(Value one, Value other) {
         Trace trace = trace("x", Value.sequence(List.of(one, other)));
-        String text = Itf.print(trace);
+        String text = Itf.printForPage(trace);
         assertEquals(trace, Itf.parse(text, "a"));
         return text.lines()
                 .filter(line -> line.contains("\"x\": "))

@@ -24,8 +24,9 @@ class DifferencesTest {
     @Test
     void aLongerListShowsItsLastElement() {
         assertEquals(
-                List.of("nodes[n1][1]: spec 1, code 7", "nodes[n1]: spec has 1 elements, code 3; the last: 9"),
-                between("<<1>>", "<<7, 8, 9>>"));
+                List.of("nodes[n1][1]: spec 1, code 7", "nodes[n1]: spec has 1 elements, code 31; the last: 9"),
+                between("<<1>>", "<<7" + ", 9".repeat(30) + ">>"));
+        assertEquals(List.of("nodes[n1]: spec <<1>>, code <<7, 8>>"), between("<<1>>", "<<7, 8>>"));
         assertEquals(List.of("nodes[n1][n3]: only code has 2"), between("(n2 :> 1)", "(n2 :> 1 @@ n3 :> 2)"));
     }
 

@@ -152,6 +152,7 @@ final class ConformCommand implements Callable<Integer> {
 
     /** Why code cannot be checked against a model. */
     private static String reason(Model model) {
+        model.requireReadable();
         return StepChecker.bindingOf(model.spec()).isPresent()
                 ? model + ": code can only be checked against a model that expects no violation and is not marked"
                         + " with @conform no; `quorate show` marks these with *"

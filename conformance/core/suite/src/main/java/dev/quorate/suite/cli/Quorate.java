@@ -3,7 +3,6 @@ package dev.quorate.suite.cli;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.histories.InvalidHistoryException;
-import dev.quorate.suite.tlc.TlcCommand;
 import java.io.File;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -134,7 +133,7 @@ public final class Quorate {
         }
     }
 
-    public static String version() {
+    static String version() {
         String version = Quorate.class.getPackage().getImplementationVersion();
         return version == null ? "(not packaged)" : version;
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Says that an option has no effect. That is no error, unless it asks for a check or for a file. */
 public final class UnusedOptions {
     private static final Set<String> REQUESTS = Set.of(
-            "--consistency --engine --history --html --json --log --record --report --save --tla2tools --tlc --trace --walk --write-traces"
+            "--consistency --engine --history --html --initial --json --log --reads --record --replicas --report --save --tla2tools --tlc --trace --walk --write-traces"
                     .split(" "));
 
     private UnusedOptions() {}

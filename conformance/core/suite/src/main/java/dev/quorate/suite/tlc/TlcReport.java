@@ -18,7 +18,6 @@ import dev.quorate.checker.value.Words;
 import dev.quorate.checker.verdict.Escaped;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
-import dev.quorate.suite.cli.Quorate;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -52,13 +51,13 @@ final class TlcReport implements AutoCloseable {
     private long lastProgress = start;
     private Optional<Statistics> statistics = Optional.empty();
 
-    TlcReport(TlcArguments given, TlcOptions options) throws IOException {
+    TlcReport(TlcArguments given, TlcOptions options, String version) throws IOException {
         this.given = given;
         this.options = options;
         printed = given.userFile.isPresent()
                 ? new PrintStream(given.userFile.get().toFile(), StandardCharsets.UTF_8)
                 : System.out;
-        say(2262, INFO, "TLC2 Version: Quorate " + Quorate.version());
+        say(2262, INFO, "TLC2 Version: Quorate " + version);
         options.simulation()
                 .ifPresentOrElse(
                         walks -> say(2188, INFO, "Running Random Simulation with seed " + walks.seed() + "."),

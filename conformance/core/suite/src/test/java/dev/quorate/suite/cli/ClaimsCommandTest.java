@@ -89,8 +89,8 @@ class ClaimsCommandTest {
         Path trace = Files.createDirectory(folder.resolve("traces")).resolve("wrong.itf.json");
         String text = Files.readString(Path.of(TRACES, "raft", "first-commit.itf.json"));
         // In the last state, every node has committed the entry. The changed trace says otherwise.
-        int last = text.lastIndexOf("\"commitIndex\": 1");
-        Files.writeString(trace, text.substring(0, last) + "\"commitIndex\": 0" + text.substring(last + 16));
+        int last = text.lastIndexOf("\"commitIndex\": {\"#bigint\": \"1\"}");
+        Files.writeString(trace, text.substring(0, last) + "\"commitIndex\": 0" + text.substring(last + 31));
         Run run = claims(claim("check consensus/small", "verified", "  trace: wrong\n"));
         assertEnds(1, run, "the Java code does not follow the trace");
     }

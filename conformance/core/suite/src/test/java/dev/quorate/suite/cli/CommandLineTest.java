@@ -269,7 +269,7 @@ class CommandLineTest {
 
     private static String changed(List<String> lines, int line) {
         List<String> copy = new ArrayList<>(lines);
-        copy.set(line, copy.get(line).replaceFirst("\"currentTerm\": \\d", "\"currentTerm\": 9"));
+        copy.set(line, copy.get(line).replaceFirst("\"currentTerm\": \\{.*?}", "\"currentTerm\": 9"));
         return String.join("\n", copy);
     }
 

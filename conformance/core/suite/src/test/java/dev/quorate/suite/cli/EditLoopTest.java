@@ -123,6 +123,14 @@ class EditLoopTest {
         box.check().assertEnds(1, "log.ndjson:2", "/\\ n = 1", "S.tla:4:12", "in Next > Set(5)");
     }
 
+    @Test
+    void aLongLogIsNotRejectedBeforeItsEnd() {
+        box.model("""
+         EXTENDS Naturals, TLC  VARIABLE at
+         Spec == at = 1 /\\ [][at < 2000 /\\ at' = at + 1]_at
+         Matched == [](at < 2000 => [](TLCGet("queue") = 1 \\/ at = 2000))""", "SPECIFICATION Spec PROPERTY Matched").check().assertEnds(0, "2,000 states");
+    }
+
     /** Git does not make symbolic links on Windows, by default. */
     @Test
     void ourSpecsHaveCopiesInPlaceOfLinks() {

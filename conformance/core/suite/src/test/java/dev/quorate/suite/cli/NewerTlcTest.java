@@ -46,7 +46,7 @@ class NewerTlcTest {
 
     @Test
     void aKeywordThatNeedsANewerTlcIsRefused() throws IOException {
-        check("TLC", "", "_POSSIBLE Up").assertEnds(2, "Counter.cfg:2: _POSSIBLE needs a newer TLC");
+        check("TLC", "", "_POSSIBLE Up").assertEnds(2, "Counter.cfg:2:1: Quorate does not know _POSSIBLE");
     }
 
     /** A body that TLC cannot evaluate counts as published. Each fact is an invariant of its own. */

@@ -198,6 +198,7 @@ class SimulateCommandTest {
     @Test
     void aWalkRefusesWhatItCannotDo() {
         assertEnds(2, run("simulate", "abd", "--walk"), "abd has no free walks");
-        assertEnds(2, run("simulate", "raft", "--walk", "--profile", "calm"), "--profile has no effect with --walk");
+        assertEnds(
+                0, run("simulate", "raft", "--walk", "--steps", "10", "--profile", "calm"), "--profile has no effect");
     }
 }

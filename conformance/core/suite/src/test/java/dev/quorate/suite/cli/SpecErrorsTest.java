@@ -144,7 +144,7 @@ class SpecErrorsTest {
                 .assertEnds(1, "loop      back to the state after step 1, and for ever: Up(1); Up(1); Drop");
         Run steps = show();
         steps.assertEnds(0, "0  the initial state\n     floor = 0\n     load = 0\n1  Up(1)\n");
-        steps.assertEnds(0, "back to the state after step 1\n     floor = 1\n");
+        steps.assertEnds(0, "back to the state after step 1\n     /\\ floor' = 1\n");
         check("SPECIFICATION Idle PROPERTY Leaves").assertEnds(1, "loop      stuttering");
         show().assertEnds(0, "(stuttering)");
     }
@@ -160,8 +160,8 @@ class SpecErrorsTest {
                 Stays == at = roof
                 ====
                 """);
-        check("roof = roof INIT Init NEXT Next INVARIANT Stays").assertEnds(1, "at: before roof, after \"roof\"");
-        show().assertEnds(0, "at = roof\n1  Next\n     at = \"roof\"\n");
+        check("roof = roof INIT Init NEXT Next INVARIANT Stays").assertEnds(1, "/\\ at = roof", "/\\ at' = \"roof\"");
+        show().assertEnds(0, "at = roof\n1  Next\n     /\\ at' = \"roof\"\n");
     }
 
     /** The bundled TLC cannot compute all steps from the last state but one, and so cannot name them. */

@@ -42,7 +42,7 @@ class TlcHabitsTest {
         assertEquals(
                 "[\"Force\",\"Never\"]",
                 Mappers.JSON.readTree(json.toFile()).findValue("neverFired").toString());
-        box.check("--json", json.toString(), "--depth", "3").assertEnds(2, "--depth");
+        box.check("--json", json.toString(), "--workers", "0").assertEnds(2, "--workers");
         assertFalse(Files.exists(json));
         box.model("VARIABLE n  Init == n = 0  Next == TRUE /\\ n = 1 /\\ n' = 0", "INIT Init NEXT Next")
                 .check()
@@ -132,11 +132,12 @@ class TlcHabitsTest {
         EXTENDS Naturals  VARIABLES nodes, idle
         Init == nodes = [i \\in 1..2 |-> [term |-> 0, seen |-> 10..30]] /\\ idle = [k \\in {"a b"} |-> 1]
         See(i) == nodes' = [nodes EXCEPT ![i].term = 1, ![i].seen = 11..31] /\\ UNCHANGED idle
-        Next == See(2)  Inv == nodes[2].term = 0""", "INIT Init NEXT Next INVARIANT Inv").check().assertEnds(1, """
+        Next == See(2)  Inv == nodes[2].term = 0""", "INIT Init NEXT Next INVARIANT Inv")
+                .check()
+                .assertEnds(1, """
         \\* step 1: See(2)
         /\\ nodes' = [nodes EXCEPT ![2].seen = (@ \\ {10}) \\cup {31}, ![2].term = 1]
-        \\* state after step 1
-        /\\ idle = ("a b" :> 1)""".indent(4));
+        violated  Inv, after 1 step""".indent(4), "/\\ idle = (\"a b\" :> 1)");
     }
 
     @Test
@@ -182,7 +183,7 @@ class TlcHabitsTest {
                 .assertEnds(0, "S  tested", "never fired: Force, Never\n");
         box.check("--simulate", "--seed", "1").assertEnds(1, "violates Low", "/\\ n' = 3", "--seed 1");
         box.model(DOOR, "SPECIFICATION Spec PROPERTY One").check("--simulate").assertEnds(1, "violates One");
-        box.check("--depth", "3").assertEnds(2, "--depth has no effect without --simulate");
+        box.check("--depth", "3").assertEnds(1, "--depth has no effect without --simulate");
         box.check("--simulate", "--depth", "0").assertEnds(2, "--depth 0");
     }
 

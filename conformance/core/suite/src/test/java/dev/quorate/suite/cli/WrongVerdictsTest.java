@@ -203,18 +203,12 @@ class WrongVerdictsTest {
             show --json report.json                          | Unknown option
             show --workers 7                                 | Unknown option
             check --distributed raft/small                   | Unknown option
-            check --size large src                           | --size has no effect on a folder
-            check --write-traces --engine tlc raft/small     | --engine has no effect with --write-traces
-            check --engine both --workers 2 raft/small       | --workers has no effect
-            verify raft --engine steps --tla2tools tools.jar | --engine has no effect
-            conform --workers 2 raft raft.ndjson             | --workers has no effect with logs
+            check --write-traces --engine tlc raft/small     | --engine cannot be used with --write-traces
+            verify raft --engine steps --tla2tools tools.jar | --engine cannot be used
             conform --tla2tools a.jar raft raft.ndjson       | For more modules, use --library
-            conform --size large raft.itf.json               | --size has no effect with traces
-            show --steps raft                                | --steps has no effect on a list
-            show --tlc raft/figure-8                         | --tlc has no effect on a trace
-            show --delays raft-figure-8                      | --delays has no effect on a scenario
+            show --tlc raft/figure-8                         | --tlc cannot be used on a trace
             """)
-    void anOptionWithoutEffectIsRefused(String command, String message) {
+    void anOptionThatAsksForWhatCannotBeDoneIsRefused(String command, String message) {
         Run.of(command.split(" ")).assertEnds(2, message);
     }
 

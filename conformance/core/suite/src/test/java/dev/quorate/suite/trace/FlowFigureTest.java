@@ -96,7 +96,7 @@ class FlowFigureTest {
                 List.of(Map.of("x", Value.of(0), "event", event), Map.of("x", Value.of(1), "event", event));
         Trace trace = Trace.of(header, states, OptionalInt.empty());
         assertEquals(
-                List.of("counter/model: Counts.", "0  the initial state", "     x = 0", "1  Count", "     x = 1"),
+                List.of("counter/model: Counts.", "0  the initial state", "     x = 0", "1  Count", "     /\\ x' = 1"),
                 FlowFigure.of("counter/model", trace));
     }
 

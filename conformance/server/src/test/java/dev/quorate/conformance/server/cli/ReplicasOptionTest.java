@@ -16,8 +16,8 @@ class ReplicasOptionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --replicas --reads lease | 2 | --reads has no effect with --replicas
-            --replicas --walk        | 2 | --replicas has no effect with --walk
+            --replicas --reads lease | 2 | --reads cannot be used with --replicas
+            --replicas --walk        | 2 | --replicas cannot be used with --walk
             --replicas --set skew=2  | 2 | there is no setting "skew"
             --replicas --set help    | 0 | hold-every
             --set hold-every=100     | 2 | there is no setting "hold-every"

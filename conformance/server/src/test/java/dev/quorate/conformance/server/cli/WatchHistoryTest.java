@@ -39,7 +39,7 @@ class WatchHistoryTest {
     @Test
     void anOptionWithoutEffectIsRefused() {
         Run.of("history", "--model", "etcd", "--initial", "0", "pom.xml")
-                .assertEnds(2, "--initial has no effect with --model etcd");
+                .assertEnds(2, "--initial cannot be used with --model etcd");
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.quorate.checker.compiler.search;
 
 import dev.quorate.checker.compiler.code.Program;
+import dev.quorate.checker.compiler.code.Slot;
 import dev.quorate.checker.compiler.code.Term;
 import dev.quorate.checker.compiler.front.Spec;
 import dev.quorate.checker.compiler.front.Translation;
@@ -41,8 +42,9 @@ final class Cycles {
         return hasFairBehaviour;
     }
 
+    /** A formula that asks about the search, as one with {@code TLCGet("queue")} does, has no value for a state that waits. */
     Optional<Found> find() {
-        return find(false);
+        return atoms.stream().anyMatch(atom -> atom.reads().has(Slot.STATEFUL)) ? Optional.empty() : find(false);
     }
 
     /** The same when the search has ended. */
