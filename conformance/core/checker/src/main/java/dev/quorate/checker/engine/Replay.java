@@ -1,7 +1,6 @@
 package dev.quorate.checker.engine;
 
 import dev.quorate.checker.compiler.code.Term;
-import dev.quorate.checker.compiler.front.Inspector;
 import dev.quorate.checker.compiler.front.Restrictions;
 import dev.quorate.checker.compiler.front.Surroundings;
 import dev.quorate.checker.compiler.syntax.Place;
@@ -41,21 +40,6 @@ public final class Replay {
             listener.accept(
                     open.explained(() -> definition, () -> frame.withPlaces(() -> frame.tree(value.getAsInt()))), i);
         }
-    }
-
-    /** Whether the trace begins with an initial state, and each step that changes a variable is one of the spec. */
-    public boolean isBehaviour() {
-        return open.explained(() -> "the steps of the trace", () -> {
-            Inspector inspector = new Inspector(open.spec);
-            Frame start = frameOf(inspector.formula(inspector.behaviours().init()));
-            start.setState(new int[states.getFirst().length], 1);
-            start.setNext(states.getFirst());
-            Frame step = frameOf(inspector.formula(inspector.behaviours().next()));
-            return start.values.isTrue(start.run(0))
-                    && IntStream.range(0, states.size())
-                            .allMatch(i -> Arrays.equals(states.get(i), after(i))
-                                    || step.values.isTrue(in(i, step).getAsInt()));
-        });
     }
 
     /** The place of one of the spec's {@link Restrictions} that is known to rule out the trace. */

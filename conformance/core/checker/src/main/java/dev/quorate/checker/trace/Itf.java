@@ -151,11 +151,12 @@ public final class Itf {
                     }
                     state.put(variable, values.read(node.get(variable), where + "." + variable));
                 }
+                JsonNode event = node.has(META) && node.get(META).has("event")
+                        ? node.get(META).get("event")
+                        : node.get("mbt::actionTaken");
+                JsonNode name = event != null && event.isObject() ? event.get("type") : event;
                 states.add(TlcTrace.state(
-                        Optional.ofNullable(node.get("mbt::actionTaken"))
-                                .filter(_ -> !states.isEmpty())
-                                .map(JsonNode::asText),
-                        state));
+                        Optional.ofNullable(name).filter(_ -> !states.isEmpty()).map(JsonNode::asText), state));
             }
             return TlcTrace.trace("a trace in ITF", states, index(root.get("loop"), "loop", 0, states.size()));
         }

@@ -5,7 +5,9 @@ import dev.quorate.checker.check.ExpectedResult;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.compiler.front.Source;
+import dev.quorate.checker.engine.Follower;
 import dev.quorate.checker.engine.OpenSpec;
+import dev.quorate.checker.engine.SpecGraph;
 import dev.quorate.checker.graph.Paths;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
@@ -28,7 +30,6 @@ import dev.quorate.harness.transition.StepChecker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,25 +159,21 @@ public record CodeChecks(Checks checks, Traces traces) {
         Trace found = Trace.of(model, "", result, OptionalInt.empty());
         boolean hasSameStates =
                 trace.states().equals(found.states()) && trace.loop().equals(found.loop());
-        Value firstEvent = result.trace().getFirst().get(Trace.EVENT);
-        return hasSameStates || (isAlike && isBehaviour(trace, model, firstEvent))
+
+        return hasSameStates || (isAlike && isBehaviour(trace, model))
                 ? outcome
                 : outcome.with("the counterexample differs from " + committed
                         + "; if the change is intended, run `quorate check --write-traces " + model + "`");
     }
 
-    /** @param firstEvent the value of that variable in an initial state, which a trace does not keep */
-    private boolean isBehaviour(Trace trace, Model model, Value firstEvent) {
-        List<Map<String, Value>> states = new ArrayList<>();
-        for (Trace.State state : trace.states()) {
-            states.add(new HashMap<>(state.values()));
-            states.getLast().put(Trace.EVENT, state.event().orElse(firstEvent));
-        }
+    private boolean isBehaviour(Trace trace, Model model) {
         try {
             return OpenSpec.withRoom(Optional.empty(), () -> {
                 OpenSpec spec = new OpenSpec(
                         new Source(model, checks.library()), checks.tlc().properties());
-                return new dev.quorate.checker.engine.Replay(spec, states, trace.loop()).isBehaviour();
+                return !new Follower(new SpecGraph(spec))
+                        .follow(trace, model.id())
+                        .isEmpty();
             });
         } catch (BadInputException e) {
             // Its states no longer fit the spec.

@@ -13,9 +13,10 @@ function inOurTerms(trace) {
     if (!trace.states.every(isNamedOnly) || (trace["#meta"].spec in DRAWINGS && isMap(trace.states[0].nodes))) {
         return trace;
     }
-    // With a space after its name, no variable is taken for one that the drawings know, such as `nodes` or `up`.
-    const vars = trace.vars.map(name => `${name} `);
-    const states = trace.states.map(state => ({"#meta": state["#meta"], ...Object.fromEntries(trace.vars.map(name => [`${name} `, state[name]]))}));
+    // A space after its name keeps a variable from being taken for one that the drawings know.
+    const renamed = name => /^(nodes|network|scene|story|up|down|alive)$/.test(name) ? `${name} ` : name;
+    const vars = trace.vars.map(renamed);
+    const states = trace.states.map(state => Object.fromEntries(Object.entries(state).map(([name, value]) => [renamed(name), value])));
     const variable = vars.find(name => states.some(state => messagesIn(state[name]).length > 0));
     const adapted = states.map((state, i) => ({
         ...state,

@@ -104,6 +104,7 @@ class CommandLineTest {
         assertEnds(0, check(MODEL), "2 of 2 models");
         Files.writeString(models.resolve("large.CFG"), MODEL);
         assertEnds(2, check(MODEL), "large.CFG would not be checked");
+        Files.delete(models.resolve("large.CFG"));
         Files.writeString(models.resolve("Traces.cfg"), MODEL.replace("@expect verified", ""));
         assertEnds(2, check(MODEL), "missing tag @expect");
     }

@@ -151,7 +151,7 @@ class TraceViewerTest {
         Files.writeString(trace, "{\"vars\": [\"x\"], \"states\": [{\"x\": 1}, {}]}");
         assertEquals(0, Quorate.run("show", "--html=" + page, trace.toString()));
         browser.driver().get(Browser.address(page));
-        assertTrue(text("problem").endsWith("state 1 has no variable x."), text("problem"));
+        assertTrue(text("problem").endsWith("states[1]: expected a value for x."), text("problem"));
     }
 
     @Test
@@ -250,6 +250,17 @@ class TraceViewerTest {
         assertTrue(text("stage").contains("colour black"), text("stage"));
     }
 
+    @Test
+    void theNamesOfOtherPeoplesVariablesMeanNothing() {
+        drop("members.itf.json", """
+         {"vars": ["nodes", "network"], "states": [
+             {"nodes": {"#set": [{"#bigint": "1"}]}, "network": {"#bigint": "0"}},
+             {"nodes": {"#set": [{"#bigint": "1"}]}, "network": {"#bigint": "7"}}]}""");
+        browser.await("player.trace.meta.name === 'members.itf.json'");
+        press(Keys.ARROW_RIGHT);
+        assertTrue(text("stage").matches("(?s).*network +7.*"), text("stage"));
+    }
+
     @Tag("full")
     @Test
     void messagesOfOtherSpecsMove() {
@@ -274,10 +285,10 @@ class TraceViewerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"states\": [|it is not JSON",
-                "{\"states\": []}|has no states",
-                "{\"a\": 1}|expected ITF, a counterexample of TLC, or a log of Quorate",
-                "{\"vars\": [\"x\"], \"states\": [{\"x\": 1}, {}]}|state 1 has no variable x",
+                "{\"states\": [|not JSON",
+                "{\"vars\": [], \"states\": []}|found no states",
+                "{\"a\": 1}|expected ITF with vars and states, or a counterexample of TLC",
+                "{\"vars\": [\"x\"], \"states\": [{\"x\": 1}, {}]}|states[1]: expected a value for x",
                 "{\"format\":\"quorate-log\",\"nodes\":[\"n1\"]}|has no states",
                 "{\"format\":\"quorate-log\"}|names no nodes",
                 "hello|it is not JSON"
