@@ -34,7 +34,7 @@ final class Searches implements AutoCloseable {
         return answer.map(found -> "%s %s, %d distinct, %d generated, depth %d, trace %s"
                         .formatted(
                                 found.verdict(),
-                                found.message(),
+                                found.message().replaceFirst("\nthis conjunct.*", ""),
                                 found.distinct(),
                                 found.generated(),
                                 found.depth(),

@@ -12,6 +12,7 @@ import dev.quorate.checker.trace.Traces;
 import dev.quorate.harness.trace.Replay;
 import dev.quorate.suite.page.Browser;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
@@ -61,6 +64,16 @@ class WhatIfTest {
     @AfterEach
     void theConsoleHasNoError() {
         assertEquals(List.of(), browser.errors());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-first-commit.json", "raft-forget-vote.txt", "plain-numbers.itf.json"})
+    void theJavaCodeOfThePageReadsATraceAsTheCommandDoes(String name) throws IOException {
+        String text = Files.readString(Path.of("../core/suite/src/test/resources/tlc-traces", name));
+
+        assertEquals(
+                Itf.printForPage(Itf.parse(text, name)),
+                browser.ask("whatIf.code().then(code => code.read(arguments[0], arguments[1]))", text, name));
     }
 
     @Test

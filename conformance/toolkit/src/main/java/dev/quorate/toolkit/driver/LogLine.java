@@ -90,7 +90,7 @@ record LogLine(String place, JsonNode json, Format format, Moves moves) implemen
     Optional<Event> event(State from, Optional<Step> step) {
         if (step.isEmpty()) {
             return moves.disabled(Set.of(from), Set.of(from)).stream()
-                    .filter(event -> isRefused(event, false) && names(event.call()))
+                    .filter(event -> names(event.call()) && isRefused(event, false))
                     .findFirst();
         }
         return moves.events(from, step.get())
@@ -104,6 +104,14 @@ record LogLine(String place, JsonNode json, Format format, Moves moves) implemen
     /** The line says so with false, unless that may be a result of the spec, or with null if the action is disabled. */
     private boolean isRefused(Event event, boolean isEnabled) {
         JsonNode result = json.path(fieldOf(RESULT));
+        boolean isFlag = moves.results().meaning(event) == Results.Meaning.CARRIED_OUT
+                || event.method().getReturnType() == void.class;
+        boolean isArgument =
+                event.call().action().parameters().stream().map(this::fieldOf).anyMatch(fieldOf(RESULT)::equals);
+        if (isFlag && !isArgument && !result.isMissingNode() && !result.isBoolean()) {
+            throw new BadInputException("%s: %s gives no result, so the field %s must be true or false"
+                    .formatted(place, event.method().getName(), fieldOf(RESULT)));
+        }
         return moves.results().meaning(event) == Results.Meaning.VALUE
                 ? result.isNull() && !isEnabled
                 : result.equals(BooleanNode.FALSE);

@@ -9,6 +9,7 @@ import dev.quorate.checker.value.Value;
 import dev.quorate.toolkit.driver.Implementation.Match;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -171,8 +172,9 @@ final class Moves {
                 .map(Map.Entry::getKey)
                 .filter(event -> step.calls().stream()
                         .anyMatch(call -> call.action()
-                                .name()
-                                .equals(event.call().action().name())));
+                                        .name()
+                                        .equals(event.call().action().name())
+                                && Collections.indexOfSubList(event.call().arguments(), call.arguments()) == 0));
     }
 
     /** The states to which the spec's steps for an event lead. */

@@ -91,6 +91,51 @@ class GivenStepsTest {
                 failure(trace(TRACE), Keeps::new));
     }
 
+    static final class Reader {
+        record State(int x) {}
+
+        private int x;
+
+        void read(String client) {
+            x = client.equals("bob") ? 9 : 1;
+        }
+
+        void reset() {
+            x = 0;
+        }
+
+        State state() {
+            return new State(x);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "Read(\"bob\"); event Read(bob)",
+                "read with (7, \"bob\"); event Read(bob)",
+                "Reset; does not allow this step"
+            })
+    void aStepIsTheOneThatTheTraceNames(String label, String message) throws IOException {
+        Spec spec = SmallSpecs.spec(folder, """
+         VARIABLE x  Init == x = 0  Read(c) == x' = 1  Reset == x' = 0
+         Next == Reset \\/ \\E c \\in {"ann", "bob"} : Read(c)
+         """);
+        Path trace =
+                Files.writeString(folder.resolve("out"), "State 1: <Init>\nx = 0\n\nState 2: <" + label + ">\nx = 1");
+
+        assertHas(message, failure(spec.alongTrace(trace.toString()), Reader::new));
+    }
+
+    @Test
+    void aResultThatMeansNothingIsRefused() throws IOException {
+        Spec spec = log(LOG.replace("\"give\",", "\"give\", \"ticket\": \"denied\","));
+
+        assertHas(
+                "must be true or false", assertThrows(BadInputException.class, () -> spec.isFollowedBy(Tickets::new)));
+    }
+
     @Test
     void theSpecMustAllowATrace() throws IOException {
         assertHas("next: the spec 2, the trace 3", failure(trace(TRACE.replace("2}]]", "3}]]")), Tickets::new));

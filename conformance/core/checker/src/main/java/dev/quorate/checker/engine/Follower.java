@@ -6,16 +6,20 @@ import dev.quorate.checker.engine.SpecGraph.Step;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Lookalikes;
-import dev.quorate.checker.value.Words;
+import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.ValueParser;
 import dev.quorate.checker.verdict.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +64,7 @@ public final class Follower {
     }
 
     /**
-     * The behaviour of a trace, with the step that closes its loop.
+     * The behaviour of a trace, with the step that closes its loop. Under a VIEW or a SYMMETRY, there may be no such step.
      *
      * @throws Rejection if there is none
      */
@@ -82,7 +86,11 @@ public final class Follower {
                                                 initial.getFirst().values().keySet())));
             }
         }
-        Clue first = new OfTrace(states.getFirst());
+        Set<String> actions =
+                trace.isPlain() ? graph.actions().stream().map(OfTrace::nameOf).collect(Collectors.toSet()) : Set.of();
+        List<Clue> clues =
+                states.stream().<Clue>map(state -> new OfTrace(state, actions)).toList();
+        Clue first = clues.getFirst();
         List<State> start = initial.stream()
                 .filter(state -> first.allows(state, Optional.empty()))
                 .toList();
@@ -92,7 +100,16 @@ public final class Follower {
                     Failure.of(name + " does not begin in an initial state of the model")
                             .differs(closest(first, initial.stream())));
         }
-        return follow(start, states.stream().skip(1).<Clue>map(OfTrace::new).toList(), step -> name + ", step " + step);
+        IntFunction<String> places =
+                step -> name + (step < trace.states().size() ? ", step " + step : ", the step that closes its loop");
+        try {
+            return follow(start, clues.subList(1, clues.size()), places);
+        } catch (Rejection e) {
+            if (e.step < trace.states().size() || !graph.mergesStates()) {
+                throw e;
+            }
+            return follow(start, clues.subList(1, trace.states().size()), places);
+        }
     }
 
     /**
@@ -164,16 +181,38 @@ public final class Follower {
                 .orElse(List.of());
     }
 
-    private record OfTrace(Trace.State state) implements Clue {
+    /** @param actions the names by which a trace can demand an action. Another tool may split the spec differently */
+    private record OfTrace(Trace.State state, Set<String> actions) implements Clue {
+        /** Without the instance and the arguments, and in lower case. */
+        static String nameOf(String call) {
+            return call.split("[( ]", 2)[0].replaceFirst(".*!", "").toLowerCase(Locale.ROOT);
+        }
+
         @Override
         public boolean names(Call call) {
-            return call.toString().replace(" ", "").equals(toString().replace(" ", ""))
-                    || call.action().name().equalsIgnoreCase(toString());
+            String[] label = toString().split("\\(", 2);
+            if (!nameOf(label[0]).equals(nameOf(call.action().name()))) {
+                return false;
+            } else if (label.length == 1 || call.toString().equals(toString())) {
+                return true;
+            }
+            Value arguments = ValueParser.parseOrKeep("<<" + label[1].replaceFirst("\\)$", ">>"));
+            return label[0].endsWith(" with ")
+                    ? call.arguments().stream()
+                            .allMatch(argument -> arguments.asMappings().values().stream()
+                                    .anyMatch(pick -> Lookalikes.fits(argument, pick)))
+                    : Lookalikes.fits(Value.sequence(call.arguments()), arguments);
         }
 
         @Override
         public boolean allows(State from, Optional<Step> step) {
-            return differing(step.map(Step::to).orElse(from)).findAny().isEmpty();
+            String name = nameOf(toString());
+            boolean isOther = step.isPresent()
+                    && actions.contains(name)
+                    && step.get().calls().stream()
+                            .noneMatch(call -> nameOf(call.action().name()).equals(name));
+            return !isOther
+                    && differing(step.map(Step::to).orElse(from)).findAny().isEmpty();
         }
 
         @Override
@@ -192,7 +231,10 @@ public final class Follower {
 
         @Override
         public String toString() {
-            return state.event().map(Words::event).orElse("");
+            return state.event()
+                    .flatMap(event -> event.field("type"))
+                    .map(type -> type instanceof Value.Str(String text) ? text : "")
+                    .orElse("");
         }
     }
 }

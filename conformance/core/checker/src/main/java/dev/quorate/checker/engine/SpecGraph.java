@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,6 +243,12 @@ public final class SpecGraph {
     /** The possible choices, and those of the other arms of an IF or a CASE whose selected arm makes none. */
     public List<Call> choicesInOtherArms(State from, Call call) {
         return choices(from, call, Optional.empty(), Wanted.IN_OTHER_ARMS);
+    }
+
+    /** Whether a search of the model would take different states for the same one. */
+    boolean mergesStates() {
+        return Stream.of("VIEW", "SYMMETRY")
+                .anyMatch(keyword -> spec.configuration().one(keyword).isPresent());
     }
 
     /** Adds to a failure why an action is not enabled in a state. */

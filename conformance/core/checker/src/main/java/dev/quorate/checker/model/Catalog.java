@@ -50,23 +50,21 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
 
     /** The same with a library, which comes before that of the specs' {@link Project}. */
     public static Catalog read(Path root, List<Path> library) {
-        return read(root, library, _ -> true);
+        return read(root, library, List.of());
     }
 
     /** The same, but it may have only the specs that are needed to {@link #select} these, which is much faster. */
     public static Catalog read(Path root, List<Path> library, List<String> selectors) {
-        Catalog some = read(
-                root,
-                library,
-                spec -> selectors.isEmpty()
-                        || selectors.stream()
-                                .anyMatch(selector ->
-                                        selector.startsWith(spec + "/") || (spec + "-").startsWith(selector + "-")));
+        Catalog some = readOnly(root, library, selectors);
         // The message about an unknown name suggests others.
         return selectors.stream().allMatch(selector -> !some.named(selector).isEmpty()) ? some : read(root, library);
     }
 
-    private static Catalog read(Path root, List<Path> library, Predicate<String> isWanted) {
+    private static Catalog readOnly(Path root, List<Path> library, List<String> selectors) {
+        Predicate<String> isWanted = spec -> selectors.isEmpty()
+                || selectors.stream()
+                        .anyMatch(
+                                selector -> selector.startsWith(spec + "/") || (spec + "-").startsWith(selector + "-"));
         if (!Files.isDirectory(root)) {
             throw new BadInputException(
                     root + ": there is no such folder of specs; --home names the folder that contains it");
@@ -118,7 +116,13 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             }
         }
         Catalog catalog = new Catalog(root, List.copyOf(models), added);
-        catalog.refuseEqualNames(file -> file.startsWith(root) || catalog.isBorrowed(file));
+        Predicate<Path> isUsed = file -> selectors.isEmpty()
+                || models.stream()
+                        .map(Model::module)
+                        .distinct()
+                        .anyMatch(module -> new ModuleFiles(module, catalog.library())
+                                .all().stream().anyMatch(used -> used.endsWith(file.getFileName())));
+        catalog.refuseEqualNames(file -> isUsed.test(file) && (file.startsWith(root) || catalog.isBorrowed(file)));
         return catalog;
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.value.ItfValueReader;
 import dev.quorate.checker.value.MismatchException;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -79,6 +80,7 @@ public final class Itf {
     /** Reads one file. The parameter {@code where} is the position to name in a message. */
     private static final class Reader {
         private static final String META = "#meta";
+        private static final String PICKS = "mbt::nondetPicks";
 
         private final String name;
         private ItfValueReader values = new ItfValueReader(Set.of());
@@ -149,16 +151,37 @@ public final class Itf {
                     if (!node.has(variable)) {
                         throw wrong(where, "a value for " + variable, node);
                     }
-                    state.put(variable, values.read(node.get(variable), where + "." + variable));
+                    // Quint puts the path of an instance before a name.
+                    String own = variable.replaceFirst(".*::", "");
+                    boolean isUnique = variables.stream()
+                                    .filter(other -> ("::" + other).endsWith("::" + own))
+                                    .count()
+                            == 1;
+                    state.put(isUnique ? own : variable, values.read(node.get(variable), where + "." + variable));
                 }
                 JsonNode event = node.has(META) && node.get(META).has("event")
                         ? node.get(META).get("event")
                         : node.get("mbt::actionTaken");
                 JsonNode name = event != null && event.isObject() ? event.get("type") : event;
                 states.add(TlcTrace.state(
-                        Optional.ofNullable(name).filter(_ -> !states.isEmpty()).map(JsonNode::asText), state));
+                        Optional.ofNullable(name)
+                                .filter(_ -> !states.isEmpty())
+                                .map(action -> action.asText() + picks(node, where)),
+                        state));
             }
             return TlcTrace.trace("a trace in ITF", states, index(root.get("loop"), "loop", 0, states.size()));
+        }
+
+        /** The values that Quint has drawn for a step. It does not say which parameters get them. */
+        private String picks(JsonNode state, String where) {
+            List<String> picked =
+                    Words.fields(state.has(PICKS) ? values.read(state.get(PICKS), where) : Value.of(""))
+                            .values()
+                            .stream()
+                            .filter(pick -> pick.field("tag").equals(Optional.of(Value.of("Some"))))
+                            .flatMap(pick -> pick.field("value").map(Value::toString).stream())
+                            .toList();
+            return picked.isEmpty() ? "" : " with (" + String.join(", ", picked) + ")";
         }
 
         private Trace.State state(JsonNode node, List<String> variables, int index) {

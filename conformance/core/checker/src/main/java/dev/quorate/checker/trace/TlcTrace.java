@@ -83,7 +83,8 @@ final class TlcTrace {
             JsonNode action = part(step, 1);
             List<String> arguments = new ArrayList<>();
             for (JsonNode name : action.has("parameters") ? action.get("parameters") : List.<JsonNode>of()) {
-                arguments.add(Words.text(reader.read(part(part(action, "context"), name.asText()), "state " + to)));
+                arguments.add(reader.read(part(part(action, "context"), name.asText()), "state " + to)
+                        .toString());
             }
             actions.put(
                     to,
@@ -107,8 +108,7 @@ final class TlcTrace {
     }
 
     static Trace.State state(Optional<String> action, Map<String, Value> values) {
-        return new Trace.State(
-                action.map(name -> Value.record(Map.of("type", Value.of(name.replace("\"", ""))))), values);
+        return new Trace.State(action.map(name -> Value.record(Map.of("type", Value.of(name)))), values);
     }
 
     /** A trace that names no spec. */

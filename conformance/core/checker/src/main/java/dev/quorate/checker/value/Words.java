@@ -49,7 +49,7 @@ public final class Words {
         if (value instanceof Value.SetValue set && set.elements().size() == 1) {
             return text(set.elements().iterator().next());
         }
-        return value.toString().replace("\"", "").replace(" |-> ", " ");
+        return value.toString().replace("\\\"", "").replace("\"", "").replace(" |-> ", " ");
     }
 
     /** Shortens a text to a number of characters. */

@@ -73,6 +73,18 @@ class OtherToolsTest {
     }
 
     @Test
+    void quintNamesInstancesAndPicks() {
+        Trace trace = Itf.parse("""
+         {"vars": ["m::i::x", "m::i::y", "m::j::y"], "states": [{"m::i::x": 0, "m::i::y": 0, "m::j::y": 0},
+           {"m::i::x": 0, "m::i::y": 0, "m::j::y": 0, "mbt::actionTaken": "take",
+            "mbt::nondetPicks": {"c": {"tag": "Some", "value": "bob"}, "d": {"tag": "None", "value": {"#tup": []}}}}]}""", "t");
+
+        assertEquals(List.of("m::i::y", "m::j::y", "x"), trace.variables());
+        assertEquals(
+                "take with (bob)", Words.event(trace.states().getLast().event().orElseThrow()));
+    }
+
+    @Test
     void aViolationInTheInitialStateAndStutteringAreRead() {
         assertEquals(
                 1,

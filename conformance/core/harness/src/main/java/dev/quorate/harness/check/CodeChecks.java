@@ -171,9 +171,10 @@ public record CodeChecks(Checks checks, Traces traces) {
             return OpenSpec.withRoom(Optional.empty(), () -> {
                 OpenSpec spec = new OpenSpec(
                         new Source(model, checks.library()), checks.tlc().properties());
-                return !new Follower(new SpecGraph(spec))
+                int states = new Follower(new SpecGraph(spec))
                         .follow(trace, model.id())
-                        .isEmpty();
+                        .size();
+                return trace.loop().isEmpty() || states > trace.states().size();
             });
         } catch (BadInputException e) {
             // Its states no longer fit the spec.

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** Reads the traces of other tools as behaviours of a model. The spec gives them their exact values and their events. */
 final class ModelTraces {
@@ -66,17 +67,27 @@ final class ModelTraces {
     Trace read(Path file) {
         Trace written = Itf.read(file);
         return OpenSpec.withRoom(Optional.empty(), () -> {
-            List<Map<String, Value>> states = follow(model.text(), written, file).stream()
+            List<Follower.Visit> visits = follow(model.text(), written, file);
+            // The code would take the event of a state that stays for a step.
+            List<Map<String, Value>> states = Stream.concat(
+                            Stream.of(visits.getFirst()),
+                            visits.stream().filter(visit -> visit.step().isPresent()))
                     .map(visit -> visit.state().values())
                     .toList();
-            String description = "a behaviour of " + model.id();
-            Trace exact = Trace.of(model, description, states);
-            return exact.with(new Trace.Header(
-                    model.spec(),
-                    model.name(),
-                    description,
-                    model.configuration().constants(),
-                    refusedAt(states, exact.header(), file)));
+            // After the step that closes it, a loop goes on with its second state.
+            int closed = visits.size() - written.states().size();
+            OptionalInt loop = written.loop().stream()
+                    .map(start -> Math.min(start + closed, states.size() - 1))
+                    .findAny();
+            return Trace.of(
+                    new Trace.Header(
+                            model.spec(),
+                            model.name(),
+                            "a behaviour of " + model.id(),
+                            model.configuration().constants(),
+                            refusedAt(states, written.header(), file)),
+                    states,
+                    loop);
         });
     }
 

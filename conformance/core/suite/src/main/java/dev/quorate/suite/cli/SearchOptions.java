@@ -1,7 +1,6 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.checker.check.Checks;
-import dev.quorate.checker.check.OutputFiles;
 import dev.quorate.checker.compiler.search.Checkpoints;
 import dev.quorate.checker.compiler.search.Checkpoints.Resume;
 import dev.quorate.checker.compiler.search.Extras;
@@ -82,7 +81,9 @@ final class SearchOptions {
         Duration time = TlcInputs.duration("--checkpoint", interval);
         Resume resume = inputs.isFresh() ? Resume.NEVER : Resume.IF_IT_FITS;
         return checks.by((checker, kind) -> {
-            Path file = OutputFiles.of(checks.output(), checker.model().id(), ".checkpoint");
+            Path file = checks.output()
+                    .resolve("checkpoints")
+                    .resolve(checker.model().name());
             Extras extras = new Extras(
                     Optional.of(new Checkpoints.Plan(file, time, resume)),
                     Optional.ofNullable(graph).map(dot -> new GraphFile.Plan(dot, true, true)),

@@ -102,7 +102,10 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
     public Integer call() {
         Console console = new Console();
         Inputs.checkOutput("--html", html, ".html", '<');
-        if (ModelTraces.fits(names) && isModel(names.getFirst()) && namesNoSpec(Path.of(names.get(1)))) {
+        if (!names.isEmpty() && names.stream().allMatch(ShowCommand::isOutputOfTlc)) {
+            traces(console);
+            return 0;
+        } else if (ModelTraces.fits(names) && isModel(names.getFirst()) && namesNoSpec(Path.of(names.get(1)))) {
             reader = ModelTraces.of(home, names.getFirst())::read;
             names = names.subList(1, names.size());
             traces(console);
@@ -248,6 +251,15 @@ public final class ShowCommand implements Callable<Integer>, ClaimDecider {
         return trace(name)
                 .orElseThrow(() -> new BadInputException(
                         "there is no trace, scenario or spec " + name + similar(name) + "; `quorate show` lists them"));
+    }
+
+    /** A scenario has the same suffix. */
+    private static boolean isOutputOfTlc(String name) {
+        return name.endsWith(".txt")
+                && Files.isRegularFile(Path.of(name))
+                && TextFile.readLeniently(Path.of(name))
+                        .lines()
+                        .anyMatch(line -> line.matches("(TLC2 Version|(State )?1: <).*"));
     }
 
     /** A model may have the name of a committed trace, which is shown beside others of ours. */

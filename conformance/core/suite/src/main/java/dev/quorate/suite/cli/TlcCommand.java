@@ -1,7 +1,6 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.suite.tlc.TlcCheck;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,7 @@ final class TlcCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         return TlcCheck.run(words, Quorate.version(), Inputs.ownOutput());
     }
 }

@@ -75,6 +75,10 @@ final class TlcArguments {
         if (module == null) {
             throw new BadInputException("Missing input TLA+ module.");
         }
+        if (showsCoverage && behaviours.isPresent()) {
+            showsCoverage = false;
+            ignored.add("-coverage in a simulation");
+        }
         // TLC looks for a file in the current folder, and beside the module.
         Path file = withSuffix(given == null ? module.toString().replaceFirst("\\.tla$", "") : given, ".cfg");
         configuration = Files.exists(file) || given == null ? file : module.resolveSibling(file);
@@ -84,6 +88,8 @@ final class TlcArguments {
     private boolean isForJava(String word) {
         if (word.matches("-cp|-classpath|--class-path|-jar")) {
             addLibrary(value(word));
+        } else if (word.matches("--add-\\w+")) {
+            value(word);
         } else if (word.startsWith("-D") && !word.matches("(?i)-d(eadlock|epth|ump|umptrace|ifftrace|ebug)")) {
             String[] property = (word.substring(2) + (word.contains("=") ? "" : "=")).split("=", 2);
             if (property[0].equals("TLA-Library")) {
@@ -125,7 +131,8 @@ final class TlcArguments {
             case "-tool" -> isTool = true;
             case "-nowarning" -> showsWarnings = false;
             case "-deadlock" -> ignoresDeadlock = true;
-            case "-depth" -> depth = (int) number(word, value(word), 1, 1_000_000);
+            case "-depth" ->
+                depth = (int) number(word, value(word).replaceFirst("^-1$", "2000000000"), 1, 2_000_000_000);
             case "-seed" -> seed = number(word, value(word), Long.MIN_VALUE, Long.MAX_VALUE);
             case "-coverage" -> showsCoverage = number(word, value(word), 0, Integer.MAX_VALUE) >= 0;
             case "-checkpoint" -> interval = Duration.ofMinutes(number(word, value(word), 0, 1_000_000));
@@ -209,7 +216,7 @@ final class TlcArguments {
                 DateTimeFormatter.ofPattern("yy-MM-dd-HH-mm-ss.SSS").format(LocalDateTime.now(ZoneId.systemDefault()));
         Path folder = recovered.orElse(states.resolve(start));
         return new Checkpoints.Plan(
-                folder.resolve("quorate.checkpoint"), interval, recovered.isPresent() ? Resume.ALWAYS : Resume.NEVER);
+                folder.resolve("quorate"), interval, recovered.isPresent() ? Resume.ALWAYS : Resume.NEVER);
     }
 
     private String value(String option) {

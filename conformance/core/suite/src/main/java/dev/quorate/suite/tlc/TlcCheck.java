@@ -33,17 +33,19 @@ public final class TlcCheck {
      *
      * @param output the folder for the traces of failed checks
      */
-    public static int run(List<String> words, String version, Path output) throws IOException {
+    public static int run(List<String> words, String version, Path output) {
         TlcArguments given;
         TlcOptions options;
+        TlcReport report;
         try {
             given = new TlcArguments(words);
             options = given.options();
-        } catch (BadInputException e) {
+            report = new TlcReport(given, options, version);
+        } catch (BadInputException | IOException e) {
             System.out.println("Error: " + Escaped.visible(e.getMessage()));
             return BAD_USAGE;
         }
-        try (TlcReport report = new TlcReport(given, options, version)) {
+        try (report) {
             Extras extras = new Extras(Optional.of(given.checkpoints()), given.graph, true, report::progress);
             Checks checks = new Checks(given.library, options, output)
                     .by((checker, kind) -> new ModelChecker(

@@ -272,7 +272,7 @@ final class TlcReport implements AutoCloseable {
     }
 
     private void summary(Model model, Statistics all) {
-        if (given.showsCoverage && !all.actions().isEmpty()) {
+        if (given.showsCoverage) {
             say(2201, INFO, "The coverage statistics at " + now());
             for (Statistics.Count count : all.actions()) {
                 if (count.generated() > 0 || !count.action().place().equals(Place.NOWHERE)) {

@@ -100,7 +100,8 @@ class WrongDesignsTest {
             Files.writeString(folder.resolve(module.getKey() + ".tla"), module.getValue());
         }
         Files.copy(model.file(), folder.resolve(model.file().getFileName()));
-        return WalkSpec.of(code, List.of(folder)).orElseThrow();
+        return WalkSpec.of(code, List.of(folder, Repository.ROOT.resolve("specs/abstract")))
+                .orElseThrow();
     }
 
     /** Reads a module, and those of ours that it uses. */

@@ -161,7 +161,7 @@ class CheckFolderTest {
         Run run = check();
         run.assertEnds(1, "clocks/Clock        verified ");
         run.assertEnds(1, "clocks/Clock_early  violates Early");
-        run.assertEnds(1, "event     Tick");
+        run.assertEnds(1, "step 5: Tick");
         run.assertEnds(1, "clocks/Clock-noon   violates Noon");
         run.assertEnds(1, "2 of 4 models as expected");
         assertEquals(12, check(specs.resolve("Clock_early.cfg"), "--tlc-exit").status());
@@ -327,7 +327,7 @@ class CheckFolderTest {
         write("Sun.cfg", "SPECIFICATION Spec\n");
         Run run = check();
         run.assertEnds(2, "Sun.cfg: there is no module for this configuration");
-        run.assertEnds(2, "_PERIODIC needs a newer TLC");
+        run.assertEnds(2, "does not know _PERIODIC");
         write("Clock.cfg", "CONSTANTS Hours = 12 Hour = 1\nSPECIFICATION Spec\n");
         check(specs.resolve("Clock.cfg"))
                 .assertEnds(

@@ -49,6 +49,17 @@ class EditLoopTest {
     }
 
     @Test
+    void aStepIsBlamedOnTheDisjunctThatHasItsEffect() {
+        box.model("""
+         VARIABLE s  Init == s = "working"  Next == s' = "committed"
+         Commit == s = "prepared" /\\ s' = "committed"
+         Abort == s # "committed" /\\ s # "aborted" /\\ s' = "aborted"
+         Refines == [][Abort \\/ Commit]_s""", "INIT Init NEXT Next PROPERTY Refines")
+                .check()
+                .assertEnds(1, "S.tla:3:11", "Refines > Commit, the closest");
+    }
+
+    @Test
     void theCommandLineChangesAModel() throws IOException {
         box.model(COUNTERS, MODEL).check("--constant", "max=2").assertEnds(2, "no constant max", "Max");
         String other = box.write("other.txt", "INIT Init NEXT Next").toString();

@@ -2,6 +2,7 @@ package dev.quorate.suite.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.Catalog;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays counterexamples that the official TLC has written for our models. */
 class ModelTracesTest {
@@ -55,7 +57,18 @@ class ModelTracesTest {
         String file = TRACES.resolve("raft-first-commit.json").toString();
 
         Run.of("show", "raft/first-commit", file).assertEnds(0, "X-------->|", "RequestVote, term 1");
+        Run.of("show", TRACES.resolve("raft-forget-vote.txt").toString()).assertEnds(0, "a counterexample of TLC");
         Run.of("show", file).assertEnds(0, "nodes' = [nodes EXCEPT !.n1.currentTerm = 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"endless-split-vote", "no-quorum"})
+    void aLoopStays(String name) {
+        Catalog catalog = Catalog.read(Repository.ROOT.resolve("specs"), List.of(), List.of("raft"));
+        Trace trace = new ModelTraces(catalog, "raft/" + name)
+                .read(Repository.ROOT.resolve("traces/raft/" + name + ".itf.json"));
+
+        assertTrue(trace.loop().isPresent() && Replay.of(trace, name).isAsExpected(trace));
     }
 
     @Test

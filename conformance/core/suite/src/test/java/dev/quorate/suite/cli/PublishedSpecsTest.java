@@ -82,7 +82,7 @@ class PublishedSpecsTest {
         module("lib/Scale", "EXTENDS FiniteSets\nMarks == Cardinality({4, 5, 6})");
         module("specs/Dial", "EXTENDS Naturals, Scale\n" + DIAL + "Low == n < 2");
         write("specs/Dial.cfg", "INIT Init NEXT Next INVARIANT Low");
-        check("specs", "--library", at("lib")).assertEnds(1, "violates Low", "event     Next");
+        check("specs", "--library", at("lib")).assertEnds(1, "violates Low", "step 2: Next");
     }
 
     @Test

@@ -49,7 +49,7 @@ class WrongVerdictsTest {
             Repeated     | 0 | verified
             Guarded      | 0 | verified
             Hash         | 1 | trace     quorate show
-            AliasTypo    | 2 | AliasTypo.cfg:4: expected a keyword, found INVARAINT
+            AliasTypo    | 2 | AliasTypo.cfg:4:1: found INVARAINT, but expected a keyword
             LostAssert   | 1 | x is too large
             ViewLive     | 1 | violates Reaches
             FilterAt     | 1 | violates Inv

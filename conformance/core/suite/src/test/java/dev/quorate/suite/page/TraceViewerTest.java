@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.harness.page.TracePage;
 import dev.quorate.suite.cli.Quorate;
@@ -149,9 +151,7 @@ class TraceViewerTest {
         assertEquals(5L, browser.ask("(player.open(traces[1]), player.trace.nodes.length)"));
 
         Files.writeString(trace, "{\"vars\": [\"x\"], \"states\": [{\"x\": 1}, {}]}");
-        assertEquals(0, Quorate.run("show", "--html=" + page, trace.toString()));
-        browser.driver().get(Browser.address(page));
-        assertTrue(text("problem").endsWith("states[1]: expected a value for x."), text("problem"));
+        assertEquals(2, Quorate.run("show", "--html=" + page, trace.toString()));
     }
 
     @Test
@@ -405,7 +405,7 @@ class TraceViewerTest {
     @ParameterizedTest
     @ValueSource(strings = {"x'><b id=hit>&amp; #1%</b></script>", "constructor"})
     void theTextOfATraceStaysText(String words) {
-        drop(words, """
+        drop(words, "", """
                 {"#meta": {"spec": "@", "description": "Why @", "violates": "@"}, "vars": ["nodes", "network", "@"], "states": [
                     {"nodes": {"#map": [["@", {"role": "A"}], ["n2", {"role": "A"}]]}, "network": {"#set": []}, "@": 1},
                     {"#meta": {"event": {"type": "@", "node": "@"}}, "nodes": {"#map": [["@", {"role": "@"}], ["n2", {"role": "A"}]]},
@@ -432,7 +432,17 @@ class TraceViewerTest {
         browser.driver().get(Browser.address(folder.resolve("page.html")) + step);
     }
 
+    /** This page lacks the Java code, which the module course adds. So the answer of its reader is put in. */
     private static void drop(String name, String content) {
+        try {
+            drop(name, content, Itf.printForPage(Itf.parse(content, name)));
+        } catch (BadInputException e) {
+            drop(name, content, e.getMessage());
+        }
+    }
+
+    private static void drop(String name, String content, String answer) {
+        browser.ask("void (whatIf.code = async () => ({read: () => arguments[0]}))", answer);
         browser.ask(DROP, name, content);
     }
 

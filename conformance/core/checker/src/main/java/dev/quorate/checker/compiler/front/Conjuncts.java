@@ -43,16 +43,18 @@ public final class Conjuncts {
      *
      * @param within the definitions and bound names around it, from the outside in
      * @param passed how many conjuncts came before it. Of several disjuncts, the one that got furthest is blamed
+     * @param hasRivals whether it was chosen among several disjuncts
      */
-    public record Culprit(Place place, List<String> within, int passed) {
+    public record Culprit(Place place, List<String> within, int passed, boolean hasRivals) {
         @Override
         public String toString() {
-            return "this conjunct is false, in " + String.join(" > ", within);
+            return "this conjunct is false, in " + String.join(" > ", within)
+                    + (hasRivals ? ", the closest of several disjuncts" : "");
         }
 
         Culprit in(String outer) {
             return new Culprit(
-                    place, Stream.concat(Stream.of(outer), within.stream()).toList(), passed);
+                    place, Stream.concat(Stream.of(outer), within.stream()).toList(), passed, hasRivals);
         }
     }
 
@@ -83,7 +85,7 @@ public final class Conjuncts {
         }
         Place place = placeOf(formula);
         return inside(formula, term)
-                .or(() -> Optional.of(new Culprit(place, List.of(), 0))
+                .or(() -> Optional.of(new Culprit(place, List.of(), 0, false))
                         .filter(_ -> value.isPresent() && !place.equals(Place.NOWHERE)));
     }
 
@@ -127,13 +129,21 @@ public final class Conjuncts {
         }
     }
 
+    /** If all that they say about the next state holds, these conjuncts are far more likely to be meant than others. */
     private Optional<Culprit> first(List<Meaning> conjuncts) {
+        List<Term> effects = conjuncts.stream()
+                .map(part -> translator.value(part, spec.step))
+                .filter(term -> term.reads().has(Slot.Kind.NEXT))
+                .toList();
+        int bonus = !effects.isEmpty()
+                        && effects.stream().allMatch(effect -> valueOf(effect).equals(OptionalInt.of(Values.TRUE)))
+                ? 1000
+                : 0;
         return IntStream.range(0, conjuncts.size())
                 .boxed()
-                .flatMap(
-                        i -> in(conjuncts.get(i))
-                                .map(found -> new Culprit(found.place, found.within, found.passed + i))
-                                .stream())
+                .flatMap(i -> in(conjuncts.get(i))
+                        .map(found -> new Culprit(found.place, found.within, found.passed + i + bonus, found.hasRivals))
+                        .stream())
                 .findFirst();
     }
 
@@ -142,7 +152,11 @@ public final class Conjuncts {
         List<Optional<Culprit>> all = alternatives.toList();
         return all.contains(Optional.empty())
                 ? Optional.empty()
-                : all.stream().flatMap(Optional::stream).max(Comparator.comparingInt(Culprit::passed));
+                : all.stream()
+                        .flatMap(Optional::stream)
+                        .max(Comparator.comparingInt(Culprit::passed))
+                        .map(best ->
+                                new Culprit(best.place, best.within, best.passed, best.hasRivals || all.size() > 1));
     }
 
     private Optional<Culprit> instances(Binder binder, List<Bound> bounds, Scope scope) {

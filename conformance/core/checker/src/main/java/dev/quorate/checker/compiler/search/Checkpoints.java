@@ -30,16 +30,17 @@ public final class Checkpoints {
     private static final String VERSION = CODE.length() + " " + CODE.lastModified();
 
     private final Plan plan;
-    private final String model;
+    private final Path file;
     private final Consumer<String> progress;
     private long last = System.nanoTime();
 
     /**
      * Where and when to save.
      *
+     * @param prefix the start of the file's name. A hash of the model and of Quorate follows
      * @param interval zero to save nothing
      */
-    public record Plan(Path file, Duration interval, Resume resume) {}
+    public record Plan(Path prefix, Duration interval, Resume resume) {}
 
     /** Whether a search continues from the file. */
     public enum Resume {
@@ -58,26 +59,25 @@ public final class Checkpoints {
     /** @param model all that the search depends on */
     Checkpoints(Plan plan, String model, Consumer<String> progress) {
         this.plan = plan;
-        this.model = model;
+        file = Path.of(plan.prefix + "-" + UUID.nameUUIDFromBytes((VERSION + model).getBytes(StandardCharsets.UTF_8))
+                + ".checkpoint");
         this.progress = progress;
     }
 
     /** Returns whether the search continues an earlier one. */
     boolean resume(Saved search) {
-        if (plan.resume != Resume.NEVER && Files.exists(plan.file)) {
-            try (var in = new DataInputStream(new FastBufferedInputStream(Files.newInputStream(plan.file)))) {
-                if (in.readUTF().equals(key())) {
-                    search.load(in);
-                    progress.accept(Progress.NOTE + "continuing from " + plan.file);
-                    return true;
-                }
+        if (plan.resume != Resume.NEVER && Files.exists(file)) {
+            try (var in = new DataInputStream(new FastBufferedInputStream(Files.newInputStream(file)))) {
+                search.load(in);
+                progress.accept(Progress.NOTE + "continuing from " + file);
+                return true;
             } catch (IOException e) {
-                throw new BadInputException(plan.file + ": cannot read this checkpoint (" + e + "); delete it", e);
+                throw new BadInputException(file + ": cannot read this checkpoint (" + e + "); delete it", e);
             }
         }
         if (plan.resume == Resume.ALWAYS) {
             throw new BadInputException(
-                    plan.file + ": there is no checkpoint of this model and this version of Quorate");
+                    file.getParent() + ": there is no checkpoint of this model and this version of Quorate");
         }
         return false;
     }
@@ -87,33 +87,28 @@ public final class Checkpoints {
             return;
         }
         // A kill may leave this file behind, so the next run uses the same name.
-        Path partial = plan.file.resolveSibling(plan.file.getFileName() + ".partial");
+        Path partial = file.resolveSibling(file.getFileName() + ".partial");
         try {
-            Files.createDirectories(plan.file.toAbsolutePath().getParent());
-            try (FileOutputStream file = new FileOutputStream(partial.toFile())) {
-                DataOutputStream out = new DataOutputStream(new FastBufferedOutputStream(file));
-                out.writeUTF(key());
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            try (FileOutputStream stream = new FileOutputStream(partial.toFile())) {
+                DataOutputStream out = new DataOutputStream(new FastBufferedOutputStream(stream));
+
                 search.save(out);
                 out.flush();
-                file.getFD().sync();
+                stream.getFD().sync();
             }
-            Files.move(partial, plan.file, StandardCopyOption.ATOMIC_MOVE);
-            progress.accept(Progress.NOTE + "saved the search in " + plan.file);
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            progress.accept(Progress.NOTE + "saved the search in " + file);
         } catch (IOException e) {
             partial.toFile().delete();
             progress.accept(Progress.NOTE + "no checkpoint: "
-                    + AtomicFile.unwritable(plan.file, e).getMessage());
+                    + AtomicFile.unwritable(file, e).getMessage());
         }
         last = System.nanoTime();
     }
 
     /** Deletes the file, because the search has a result. */
     void end() {
-        plan.file.toFile().delete();
-    }
-
-    private String key() {
-        return UUID.nameUUIDFromBytes((VERSION + model).getBytes(StandardCharsets.UTF_8))
-                .toString();
+        file.toFile().delete();
     }
 }

@@ -51,7 +51,7 @@ final class PureModel {
             throw new Refusal(SEQUENTIAL);
         }
         // One machine does not search a model whose ALIAS has an error.
-        spec.configuration().one("ALIAS").ifPresent(name -> spec.value(name, List.of()));
+
         group = spec.configuration()
                 .one("SYMMETRY")
                 .map(name -> new Group(spec.values(), evaluate(spec.constant(name))))

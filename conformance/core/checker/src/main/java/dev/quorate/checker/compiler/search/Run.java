@@ -127,7 +127,7 @@ final class Run {
         Translation model = new Translation(spec);
         Map<String, Term> postconditions = new LinkedHashMap<>();
         spec.configuration().all("POSTCONDITION").forEach(name -> postconditions.put(name, spec.constant(name)));
-        spec.configuration().one("ALIAS").ifPresent(name -> spec.value(name, List.of()));
+
         try (Memory memory = new Memory(spec.values().heap(), job.options().mostBytes())) {
             TlcResult result = job.tlc().simulation().isPresent()
                     ? simulate(model, job.tlc().simulation().get(), memory)

@@ -104,7 +104,10 @@ final class Simulation {
     }
 
     Statistics statistics() {
-        return new Statistics(generated, 0, 0, 0, List.of(), begun);
+        List<Statistics.Count> actions = model.actions().stream()
+                .map(action -> new Statistics.Count(action, 0, 0))
+                .toList();
+        return new Statistics(generated, 0, 0, 0, actions, begun);
     }
 
     /** The number of steps in all behaviours. */

@@ -102,7 +102,7 @@ public final class Configuration {
     }
 
     private void readSection() {
-        String keyword = token.replace("PROPERTIES", "PROPERTY").replaceFirst("S$", "");
+        String keyword = token.replace("PROPERTIES", "PROPERTY").replaceFirst("(?<!ALIA)S$", "");
         if (!isKeyword()) {
             throw expected("a keyword");
         } else if (keyword.startsWith("TYPE")) {

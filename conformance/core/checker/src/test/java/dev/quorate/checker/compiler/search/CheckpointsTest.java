@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.checker.compiler.search.Checkpoints.Resume;
+import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
@@ -54,7 +55,7 @@ class CheckpointsTest {
     void theResultIsThatOfAWholeSearch(String properties, long bytes) throws IOException {
         Model model = model(properties);
         TlcResult whole = check(model, Resume.NEVER, bytes, _ -> {});
-        assertFalse(Files.exists(file()));
+        assertEquals(2, Catalog.list(folder).size());
         // Early cannot fire any more, and the last states are in several pages.
         for (int saves : List.of(1, 11)) {
             kill(model, saves, bytes);
@@ -64,7 +65,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void aCheckpointOfAnotherModelIsNotUsed() throws IOException {
+    void aCheckpointOfAnotherModelIsNeitherUsedNorDeleted() throws IOException {
         kill(model(""), 9, Long.MAX_VALUE);
         Model other = model("INVARIANT Mixed");
 
@@ -74,6 +75,9 @@ class CheckpointsTest {
         TlcResult result =
                 check(other, Resume.IF_IT_FITS, Long.MAX_VALUE, line -> assertFalse(line.contains("continuing")));
         assertEquals(Optional.of("Mixed"), result.property());
+        assertEquals(
+                Verdict.VERIFIED,
+                check(model(""), Resume.ALWAYS, Long.MAX_VALUE, _ -> {}).verdict());
     }
 
     private Model model(String properties) throws IOException {
