@@ -229,7 +229,7 @@ class WhatIfTest {
         scenario.take(move);
         // One question, because a round trip to the browser takes about as long as an answer.
         assertEquals(
-                List.of("", "", Itf.print(scenario.trace(0)), (long)
+                List.of("", "", Itf.printForPage(scenario.trace(0)), (long)
                         scenario.violatedAt().orElse(-1)),
                 browser.ask(
                         "[protocols.begin(arguments[0]), protocols.follow(arguments[1]), protocols.trace(0),"
