@@ -33,7 +33,7 @@ record LogLine(String place, JsonNode json, Format format, Moves moves) implemen
      * Where the lines have what.
      *
      * @param action the field with the name of the action
-     * @param fields the field for a parameter, or for the result, if it has another name
+     * @param fields the field for the result, and for each parameter that has another name
      */
     record Format(String action, Map<String, String> fields) {}
 
@@ -103,6 +103,9 @@ record LogLine(String place, JsonNode json, Format format, Moves moves) implemen
 
     /** The line says so with false, unless that may be a result of the spec, or with null if the action is disabled. */
     private boolean isRefused(Event event, boolean isEnabled) {
+        if (!format.fields.containsKey(RESULT)) {
+            return false;
+        }
         JsonNode result = json.path(fieldOf(RESULT));
         boolean isFlag = moves.results().meaning(event) == Results.Meaning.CARRIED_OUT
                 || event.method().getReturnType() == void.class;
@@ -119,6 +122,7 @@ record LogLine(String place, JsonNode json, Format format, Moves moves) implemen
 
     private boolean hasResult(Set<Value> allowed) {
         return allowed.isEmpty()
+                || !format.fields.containsKey(RESULT)
                 || value(RESULT)
                         .map(logged -> allowed.stream()
                                 .anyMatch(value -> logged.equals(Value.model(Codec.ABSENT))

@@ -211,9 +211,9 @@ public final class Spec {
      * Checks that the spec allows the calls in the log of a program, and then repeats them on the code. Each line is a JSON
      * object. The model must offer their arguments, but its CONSTRAINT does not matter.
      *
-     * <p>A line has a field for each parameter that the method of its action takes, with the name in the spec. It may have
-     * the field {@code result}, which must be what the spec gives. If the program has refused a call, that field is false;
-     * or null, if the spec gives a result. Other fields are not compared.
+     * <p>A line has a field for each parameter that the method of its action takes, with the name in the spec. If you name
+     * a field for the {@code result}, it must have what the spec gives. If the program has refused a call, that field is
+     * false; or null, if the spec gives a result. Other fields are not compared.
      *
      * @param action the field that names the action. Lines without it are skipped
      * @param fields the fields that have other names, such as {@code Map.of("c", "client", "result", "token")}

@@ -110,20 +110,22 @@ class GivenStepsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            value = {
-                "Read(\"bob\"); event Read(bob)",
-                "read with (7, \"bob\"); event Read(bob)",
-                "Reset; does not allow this step"
-            })
-    void aStepIsTheOneThatTheTraceNames(String label, String message) throws IOException {
+    @CsvSource(delimiter = ';', textBlock = """
+        State 2: <Read("bob")>~x = 1                             ; event Read(bob)
+        State 2: <Look("bob")>~x = 1                             ; event Read(bob)
+        State 2: <read with ([b |-> "ann", c |-> "bob"])>~x = 1  ; event Read(bob)
+        State 2: <Next>~x = 1~~Back to state 2: <Read("bob")>    ; event Read(bob)
+        State 2: <Read("eve")>~x = 1                             ; does not allow this step
+        State 2: <Read("ann")>~x = 0                             ; does not allow this step
+        State 2: <Reset>~x = 1                                   ; does not allow this step
+        """)
+    void aStepIsTheOneThatTheTraceNames(String steps, String message) throws IOException {
         Spec spec = SmallSpecs.spec(folder, """
-         VARIABLE x  Init == x = 0  Read(c) == x' = 1  Reset == x' = 0
+         VARIABLE x  Init == x = 0  Read(c) == x' = 2  Look(c) == x' = 1  Reset == x' = 0
          Next == Reset \\/ \\E c \\in {"ann", "bob"} : Read(c)
          """);
-        Path trace =
-                Files.writeString(folder.resolve("out"), "State 1: <Init>\nx = 0\n\nState 2: <" + label + ">\nx = 1");
+        Files.writeString(folder.resolve("Small.cfg"), "INIT Init NEXT Next CONSTANT Read <- Look");
+        Path trace = Files.writeString(folder.resolve("out"), ("State 1: <Init>~x = 0~~" + steps).replace('~', '\n'));
 
         assertHas(message, failure(spec.alongTrace(trace.toString()), Reader::new));
     }

@@ -5,21 +5,15 @@ import dev.quorate.checker.engine.SpecGraph.State;
 import dev.quorate.checker.engine.SpecGraph.Step;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.trace.Trace;
-import dev.quorate.checker.value.Lookalikes;
-import dev.quorate.checker.value.Value;
-import dev.quorate.checker.value.ValueParser;
 import dev.quorate.checker.verdict.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +65,8 @@ public final class Follower {
     public List<Visit> follow(Trace trace, String name) {
         List<Trace.State> states = new ArrayList<>(trace.states());
         trace.loop()
-                .ifPresent(start -> states.add(
-                        new Trace.State(Optional.empty(), states.get(start).values())));
+                .ifPresent(start -> states.add(new Trace.State(
+                        states.getFirst().event(), states.get(start).values())));
         List<State> initial = graph.initial();
         for (String variable : trace.variables()) {
             if (!initial.isEmpty() && !initial.getFirst().values().containsKey(variable)) {
@@ -86,11 +80,11 @@ public final class Follower {
                                                 initial.getFirst().values().keySet())));
             }
         }
-        Set<String> actions =
-                trace.isPlain() ? graph.actions().stream().map(OfTrace::nameOf).collect(Collectors.toSet()) : Set.of();
-        List<Clue> clues =
-                states.stream().<Clue>map(state -> new OfTrace(state, actions)).toList();
-        Clue first = clues.getFirst();
+        Map<String, String> actions = trace.isPlain() ? graph.actionsByLabel() : Map.of();
+        List<Clue> clues = states.stream()
+                .<Clue>map(state -> new TraceStep(state, actions))
+                .toList();
+        Clue first = new TraceStep(states.getFirst(), Map.of());
         List<State> start = initial.stream()
                 .filter(state -> first.allows(state, Optional.empty()))
                 .toList();
@@ -179,62 +173,5 @@ public final class Follower {
         return states.map(clue::differences)
                 .min(Comparator.comparingInt(List::size))
                 .orElse(List.of());
-    }
-
-    /** @param actions the names by which a trace can demand an action. Another tool may split the spec differently */
-    private record OfTrace(Trace.State state, Set<String> actions) implements Clue {
-        /** Without the instance and the arguments, and in lower case. */
-        static String nameOf(String call) {
-            return call.split("[( ]", 2)[0].replaceFirst(".*!", "").toLowerCase(Locale.ROOT);
-        }
-
-        @Override
-        public boolean names(Call call) {
-            String[] label = toString().split("\\(", 2);
-            if (!nameOf(label[0]).equals(nameOf(call.action().name()))) {
-                return false;
-            } else if (label.length == 1 || call.toString().equals(toString())) {
-                return true;
-            }
-            Value arguments = ValueParser.parseOrKeep("<<" + label[1].replaceFirst("\\)$", ">>"));
-            return label[0].endsWith(" with ")
-                    ? call.arguments().stream()
-                            .allMatch(argument -> arguments.asMappings().values().stream()
-                                    .anyMatch(pick -> Lookalikes.fits(argument, pick)))
-                    : Lookalikes.fits(Value.sequence(call.arguments()), arguments);
-        }
-
-        @Override
-        public boolean allows(State from, Optional<Step> step) {
-            String name = nameOf(toString());
-            boolean isOther = step.isPresent()
-                    && actions.contains(name)
-                    && step.get().calls().stream()
-                            .noneMatch(call -> nameOf(call.action().name()).equals(name));
-            return !isOther
-                    && differing(step.map(Step::to).orElse(from)).findAny().isEmpty();
-        }
-
-        @Override
-        public List<String> differences(State to) {
-            return differing(to)
-                    .flatMap(name -> Lookalikes.differences(
-                            name, to.values().get(name), state.values().get(name)))
-                    .toList();
-        }
-
-        private Stream<String> differing(State to) {
-            return state.values().keySet().stream()
-                    .filter(name -> !Lookalikes.fits(
-                            to.values().get(name), state.values().get(name)));
-        }
-
-        @Override
-        public String toString() {
-            return state.event()
-                    .flatMap(event -> event.field("type"))
-                    .map(type -> type instanceof Value.Str(String text) ? text : "")
-                    .orElse("");
-        }
     }
 }

@@ -245,6 +245,16 @@ public final class SpecGraph {
         return choices(from, call, Optional.empty(), Wanted.IN_OTHER_ARMS);
     }
 
+    /** The innermost actions, without their instances, by the names that TLC gives to their steps. */
+    Map<String, String> actionsByLabel() {
+        Map<String, String> names = new HashMap<>();
+        actions().stream().map(name -> new Action(name, List.of()).simpleName()).forEach(name -> names.put(name, name));
+        spec.configuration().replacements().stream()
+                .filter(replacement -> names.containsKey(replacement.name()))
+                .forEach(replacement -> names.put(replacement.other(), replacement.name()));
+        return names;
+    }
+
     /** Whether a search of the model would take different states for the same one. */
     boolean mergesStates() {
         return Stream.of("VIEW", "SYMMETRY")

@@ -71,7 +71,7 @@ public record Model(
         return spec + "/" + name;
     }
 
-    /** @throws BadInputException if its file has a mistake */
+    /** Throws the mistake in its file, if it has one, as a {@link BadInputException}. */
     public void requireReadable() {
         if (configuration.problem().isPresent()) {
             throw new BadInputException(configuration.problem().get());

@@ -172,16 +172,13 @@ public final class Itf {
             return TlcTrace.trace("a trace in ITF", states, index(root.get("loop"), "loop", 0, states.size()));
         }
 
-        /** The values that Quint has drawn for a step. It does not say which parameters get them. */
+        /** The values that Quint has drawn for a step. */
         private String picks(JsonNode state, String where) {
-            List<String> picked =
-                    Words.fields(state.has(PICKS) ? values.read(state.get(PICKS), where) : Value.of(""))
-                            .values()
-                            .stream()
-                            .filter(pick -> pick.field("tag").equals(Optional.of(Value.of("Some"))))
-                            .flatMap(pick -> pick.field("value").map(Value::toString).stream())
-                            .toList();
-            return picked.isEmpty() ? "" : " with (" + String.join(", ", picked) + ")";
+            Map<String, Value> picked =
+                    new TreeMap<>(state.has(PICKS) ? Words.fields(values.read(state.get(PICKS), where)) : Map.of());
+            picked.values().removeIf(pick -> !pick.field("tag").equals(Optional.of(Value.of("Some"))));
+            picked.replaceAll((name, pick) -> pick.field("value").orElse(pick));
+            return picked.isEmpty() ? "" : " with (" + Value.record(picked) + ")";
         }
 
         private Trace.State state(JsonNode node, List<String> variables, int index) {

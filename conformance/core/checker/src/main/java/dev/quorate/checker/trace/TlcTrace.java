@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 final class TlcTrace {
     /** The line before a state, or the one that closes a loop. */
     private static final Pattern HEADING = Pattern.compile(
-            "(?:State )?(\\d+): (?:<(.*?)(?: line \\d+, col .*)?>|(Stuttering))|(?:(\\d+): )?Back to state ?(\\d*).*|.* is violated by the initial state:");
+            "(?:State )?(\\d+): (?:<(.*?)(?: line \\d+, col .*)?>|(Stuttering))|(?:(\\d+): )?Back to state ?(\\d*)(?:: <(.*?)(?: line \\d+, col .*)?>)?.*|.* is violated by the initial state:");
 
     private TlcTrace() {}
 
@@ -43,6 +43,13 @@ final class TlcTrace {
             } else if (heading.group(5) != null) {
                 loop = OptionalInt.of(
                         Integer.parseInt(heading.group(4) == null ? heading.group(5) : heading.group(4)) - 1);
+                if (!states.isEmpty()) {
+                    states.set(
+                            0,
+                            state(
+                                    Optional.ofNullable(heading.group(6)),
+                                    states.getFirst().values()));
+                }
             } else if (!(heading.group(1) == null ? "1" : heading.group(1)).equals(String.valueOf(states.size() + 1))) {
                 throw new MismatchException(where, "state " + (states.size() + 1) + " of one counterexample", lines[i]);
             } else {
@@ -78,12 +85,16 @@ final class TlcTrace {
             int to = part(part(step, 2), 0).intValue();
             if (to <= part(part(step, 0), 0).intValue()) {
                 loop = OptionalInt.of(to - 1);
-                continue;
+                // The first state keeps the action that closes the loop. Stuttering has none.
+                if (to == part(part(step, 0), 0).intValue()) {
+                    continue;
+                }
+                to = 1;
             }
             JsonNode action = part(step, 1);
             List<String> arguments = new ArrayList<>();
             for (JsonNode name : action.has("parameters") ? action.get("parameters") : List.<JsonNode>of()) {
-                arguments.add(reader.read(part(part(action, "context"), name.asText()), "state " + to)
+                arguments.add(reader.read(part(part(action, "context"), name.asText()), "an action")
                         .toString());
             }
             actions.put(

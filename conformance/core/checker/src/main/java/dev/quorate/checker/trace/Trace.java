@@ -77,7 +77,7 @@ public record Trace(Header header, List<String> variables, List<State> states, O
     /**
      * One state of a trace.
      *
-     * @param event the event that led to this state; empty in an initial state
+     * @param event the event that led to this state. In an initial state it is empty, or the one that closes a loop of TLC
      * @param values the values of the variables
      */
     public record State(Optional<Value> event, Map<String, Value> values) {

@@ -141,7 +141,10 @@ class Trace {
             const domain = canonical({"#set": mappings(first[variable]).map(([name]) => name)});
             domains.set(domain, [...domains.get(domain) ?? [], variable]);
         }
-        const shared = [...domains.values()].filter(names => names.length > 1).sort((one, other) => other.length - one.length)[0];
+        const senders = [...new Set(this.states.flatMap(({network}) => letters(network)).map(({from}) => from))];
+        const hasSenders = ([name]) => senders.length > 0 && senders.every(node => at(first[name], node) !== undefined);
+        const shared = [...domains.values()].filter(names => names.length > 1 || hasSenders(names))
+            .sort((one, other) => other.length - one.length)[0];
         this.#local = shared ?? this.variables;
         this.nodes = shared ? mappings(first[shared[0]]).map(([name]) => name) : [WHOLE];
     }

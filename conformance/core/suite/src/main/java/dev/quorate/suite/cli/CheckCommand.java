@@ -115,12 +115,14 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
 
     @Override
     public Finding find(Consumer<String> progress) {
-        Catalog catalog = inputs.catalog();
+        Catalog catalog = inputs.run().home().catalog(inputs.selectors());
         List<Model> models = inputs.models(catalog);
         if (models.size() != 1) {
             throw new BadInputException("a claim must check exactly one model, found " + models.size());
         }
-        ModelOutcome outcome = new CodeChecks(inputs.checks(catalog), inputs.traces()).check(models.get(0), progress);
+        CodeChecks code = new CodeChecks(inputs.checks(catalog), inputs.traces());
+        ModelOutcome outcome =
+                code.cached(inputs.cache(code.checks()), models.get(0), "", () -> code.check(models.get(0), progress));
         String words = outcome.status() == Status.OK
                 ? models.get(0).expectation().toString()
                 : String.join("\n", outcome.problems());

@@ -11,11 +11,11 @@ import dev.quorate.checker.folder.Variation;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Project;
-import dev.quorate.checker.model.TextFile;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Escaped;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,9 @@ public final class TlcCheck {
             List<Path> library = checks.in(
                             Project.around(module.toAbsolutePath().getParent()))
                     .library();
-            TextFile.readLeniently(module);
+            if (!Files.isRegularFile(module)) {
+                throw new BadInputException(module + ": there is no such file");
+            }
             ModuleFiles files = new ModuleFiles(module, library);
             OpenSpec.withRoom(Optional.empty(), () -> Modules.read(files, new ModuleTexts(module, library)));
             report.parsed(files.all());

@@ -6,6 +6,7 @@ import dev.quorate.checker.compiler.search.Statistics;
 import dev.quorate.checker.compiler.syntax.Place;
 import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
@@ -203,6 +204,11 @@ final class TlcReport implements AutoCloseable {
             }
             case 14 -> say(2132, ERROR, result.message());
             default -> say(GENERAL, ERROR, result.message());
+        }
+        if (result.hasStates()
+                && result.details().alias().isEmpty()
+                && ModelFile.sections(model).containsKey("ALIAS")) {
+            warn("the ALIAS has no value, so the variables are shown; quorate check says why");
         }
         if (!isInitial && result.hasStates()) {
             behaviour(model, result, states);

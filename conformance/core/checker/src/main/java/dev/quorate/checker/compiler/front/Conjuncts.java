@@ -17,26 +17,27 @@ import dev.quorate.checker.compiler.values.Listing;
 import dev.quorate.checker.compiler.values.Printer;
 import dev.quorate.checker.compiler.values.Values;
 import dev.quorate.checker.tlc.TimeLimit;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the conjunct that makes a formula false, through definitions, quantifiers, implications and IFs. */
 public final class Conjuncts {
-    /** After so many evaluations, the formula that it has come to is blamed as a whole. */
-    private static final int PATIENCE = 100_000;
+
+    private static final long STACK_BYTES = 16 << 20;
 
     private final Spec spec;
     private final Translator translator;
     private final int[] now;
     private final int @Nullable [] next;
     private final int level;
-    private int evaluations;
 
     /**
      * A false conjunct.
@@ -69,18 +70,23 @@ public final class Conjuncts {
 
     /** The culprit in a definition; empty if it is not known to be false. */
     public Optional<Culprit> in(String definition, List<Term> arguments) {
-        return in(spec.meaning(definition, arguments));
+        return inTime(() -> in(spec.meaning(definition, arguments)));
     }
 
     /** The same for the next-state relation. */
     public Optional<Culprit> inNext() {
-        return new Behaviours(spec).nextFormula().flatMap(this::in);
+        return inTime(() -> new Behaviours(spec).nextFormula().flatMap(this::in));
+    }
+
+    /** It evaluates what no search does, such as a conjunct behind a false guard. That need not end. */
+    private static Optional<Culprit> inTime(Supplier<Optional<Culprit>> search) {
+        return TimeLimit.within(Optional.of(Duration.ofSeconds(10)), STACK_BYTES, search, Optional::empty);
     }
 
     private Optional<Culprit> in(Meaning formula) {
         Term term = translator.value(formula, spec.step);
         OptionalInt value = valueOf(term);
-        if (value.orElse(Values.FALSE) != Values.FALSE || (value.isEmpty() && evaluations > PATIENCE)) {
+        if (value.orElse(Values.FALSE) != Values.FALSE) {
             return Optional.empty();
         }
         Place place = placeOf(formula);
@@ -207,9 +213,7 @@ public final class Conjuncts {
     /** Empty if it is temporal, needs a next state that is not known, or has no value. */
     private OptionalInt valueOf(Term term) {
         TimeLimit.check();
-        if (++evaluations > PATIENCE
-                || term.reads().has(Slot.TEMPORAL)
-                || (next == null && term.reads().has(Slot.Kind.NEXT))) {
+        if (term.reads().has(Slot.TEMPORAL) || (next == null && term.reads().has(Slot.Kind.NEXT))) {
             return OptionalInt.empty();
         }
         try {
@@ -217,7 +221,7 @@ public final class Conjuncts {
             machine.setState(now, 0, level);
             machine.setNext(next == null ? now : next, 0, Variables.ALL);
             return OptionalInt.of(machine.run(0));
-        } catch (Failure e) {
+        } catch (Failure | StackOverflowError e) {
             spec.values().popTo(0);
             return OptionalInt.empty();
         }

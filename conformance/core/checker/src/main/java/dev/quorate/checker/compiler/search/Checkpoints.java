@@ -31,6 +31,10 @@ public final class Checkpoints {
 
     private final Plan plan;
     private final Path file;
+
+    /** A kill may leave this file behind, so the next run uses the same name. */
+    private final Path partial;
+
     private final Consumer<String> progress;
     private long last = System.nanoTime();
 
@@ -61,6 +65,7 @@ public final class Checkpoints {
         this.plan = plan;
         file = Path.of(plan.prefix + "-" + UUID.nameUUIDFromBytes((VERSION + model).getBytes(StandardCharsets.UTF_8))
                 + ".checkpoint");
+        partial = Path.of(file + ".partial");
         this.progress = progress;
     }
 
@@ -86,13 +91,10 @@ public final class Checkpoints {
         if (plan.interval.isZero() || System.nanoTime() - last < plan.interval.toNanos()) {
             return;
         }
-        // A kill may leave this file behind, so the next run uses the same name.
-        Path partial = file.resolveSibling(file.getFileName() + ".partial");
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             try (FileOutputStream stream = new FileOutputStream(partial.toFile())) {
                 DataOutputStream out = new DataOutputStream(new FastBufferedOutputStream(stream));
-
                 search.save(out);
                 out.flush();
                 stream.getFD().sync();
@@ -110,5 +112,6 @@ public final class Checkpoints {
     /** Deletes the file, because the search has a result. */
     void end() {
         file.toFile().delete();
+        partial.toFile().delete();
     }
 }
