@@ -92,7 +92,7 @@ class GivenStepsTest {
     }
 
     static final class Reader {
-        record State(int x) {}
+        record Shown(int x) {}
 
         private int x;
 
@@ -104,8 +104,8 @@ class GivenStepsTest {
             x = 0;
         }
 
-        State state() {
-            return new State(x);
+        Shown state() {
+            return new Shown(x);
         }
     }
 
