@@ -226,7 +226,7 @@ TypeOK ==
 \* The proposals that can be seen, as functions from slots: accepted, reported by promises, or on their way.
 Proposals ==
     {nodes[n].accepted : n \in Node}
-        \cup UNION {{nodes[n].promises[p] : p \in DOMAIN nodes[n].promises} : n \in Node}
+        \cup (UNION {{nodes[n].promises[p] : p \in DOMAIN nodes[n].promises} : n \in Node})
         \cup {m.accepted : m \in {k \in network : k.type = "Promise"}}
         \cup {[i \in {m.slot} |-> [ballot |-> m.ballot, command |-> m.command]] :
                  m \in {k \in network : k.type = "Accept"}}

@@ -760,7 +760,7 @@ TypeOK ==
 Leaders == {n \in Node : nodes[n].role = "Leader"}
 
 \* All slots for which some node or message has a proposal, and possibly more.
-Slots == UNION {1..LastSlot(nodes[n]) : n \in Node} \cup {m.slot : m \in {k \in network : k.type = "Accept"}}
+Slots == (UNION {1..LastSlot(nodes[n]) : n \in Node}) \cup {m.slot : m \in {k \in network : k.type = "Accept"}}
 
 \* The proposals for a slot that a node has accepted or that are on their way.
 Visible(slot) ==

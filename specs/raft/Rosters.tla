@@ -43,7 +43,7 @@ IsNewer(a, b) == a.decidedIn > b.decidedIn \/ (a.decidedIn = b.decidedIn /\ a.ge
 \* The majorities if S and a guest in this role vote.  The guest is left out: those who refuse it cannot hear it.
 Quorums(S, role) ==
     LET one == IF role = "Voter" THEN 1 ELSE 0
-    IN  {Q \in SUBSET S \ {{}} : 2 * (Cardinality(Q) + one) > Cardinality(S) + one}
+    IN  {Q \in (SUBSET S) \ {{}} : 2 * (Cardinality(Q) + one) > Cardinality(S) + one}
 
 IsIdle(n) == nodes[n].saving = nodes[n].saved
 

@@ -29,7 +29,7 @@ Elect ==
 
 Sicken ==
     /\ cut = {} /\ network = {} /\ Leaders # {}
-    /\ \E n \in Node : cut' \in SUBSET (({n} \X Peers(n)) \cup (Peers(n) \X {n})) \ {{}}
+    /\ \E n \in Node : cut' \in (SUBSET (({n} \X Peers(n)) \cup (Peers(n) \X {n}))) \ {{}}
     /\ event' = [type |-> "Sicken"]
     /\ UNCHANGED vars
 

@@ -53,8 +53,8 @@ Numbers(id) == IF id \in DOMAIN state.sessions THEN LET n == state.sessions[id].
 Transactions ==
     {[type |-> "OpenSession"] : more \in {Cardinality(DOMAIN state.sessions)} \cap 0..(MaxSessions - 1)}
     \cup {[type |-> "MoveSession", session |-> id] : id \in Sessions}
-    \cup UNION {{[type |-> "CloseSession", session |-> id, connection |-> connection] :
-                    connection \in Connections(id)} : id \in Sessions}
+    \cup (UNION {{[type |-> "CloseSession", session |-> id, connection |-> connection] :
+                     connection \in Connections(id)} : id \in Sessions})
     \cup UNION {{[type |-> "Write", session |-> id, connection |-> connection, number |-> number,
                   operations |-> operations] :
                     connection \in Connections(id), number \in Numbers(id), operations \in Requests} : id \in Sessions}

@@ -171,7 +171,7 @@ class SpecErrorsTest {
         Path jar = Path.of(
                 TLC.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Run run = check("INIT Init NEXT Forgetting", "--tla2tools", jar.toString());
-        run.assertEnds(1, "after     Up(1)\n              Up(1)\n              Forgetting\n");
+        run.assertEnds(1, "step 1: Up(1)", "step 2: Up(1)", "step 3: Forgetting");
     }
 
     private static List<String> printed(Run run) {

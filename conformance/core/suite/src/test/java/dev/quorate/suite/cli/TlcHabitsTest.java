@@ -306,7 +306,7 @@ Spec == n = 0 /\\ n = ndJsonDeserialize("n.ndjson")[1] /\\ [][n' = n]_n""", "SPE
     /** The states of the first fit into the heap if they share their parts. Those of the second never do. */
     @Tag("full")
     @ParameterizedTest
-    @CsvSource({"0, state after step 600", "Len(x), too large to be explained"})
+    @CsvSource({"0, step 600: Next", "Len(x), too large to be explained"})
     void aLongCounterexampleKeepsItsVerdict(String field, String told) throws IOException {
         box.model("""
 EXTENDS Naturals, Sequences  VARIABLE x  Init == x = <<>>  Inv == Len(x) < 600  Shown == [x |-> x]
