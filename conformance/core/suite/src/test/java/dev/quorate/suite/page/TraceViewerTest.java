@@ -291,7 +291,7 @@ class TraceViewerTest {
                 "{\"vars\": [\"x\"], \"states\": [{\"x\": 1}, {}]}|states[1]: expected a value for x",
                 "{\"format\":\"quorate-log\",\"nodes\":[\"n1\"]}|has no states",
                 "{\"format\":\"quorate-log\"}|names no nodes",
-                "hello|it is not JSON"
+                "hello|found no states"
             })
     void aBrokenFileIsExplained(String content, String problem) {
         drop("broken", content);
