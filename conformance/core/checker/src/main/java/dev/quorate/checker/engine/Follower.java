@@ -60,7 +60,7 @@ public final class Follower {
     /**
      * The behaviour of a trace, with the step that closes its loop. Under a VIEW or a SYMMETRY, there may be no such step.
      *
-     * @throws Rejection if there is none
+     * @throws Rejection if the spec does not allow the trace
      */
     public List<Visit> follow(Trace trace, String name) {
         List<Trace.State> states = new ArrayList<>(trace.states());
@@ -110,7 +110,7 @@ public final class Follower {
      * A behaviour that begins in one of these states, and has a step for each clue.
      *
      * @param places says where the clue for a step is
-     * @throws Rejection if there is none
+     * @throws Rejection if no step of the spec fits a clue
      */
     public List<Visit> follow(List<State> start, List<Clue> clues, IntFunction<String> places) {
         List<Link> ends = start.stream()
