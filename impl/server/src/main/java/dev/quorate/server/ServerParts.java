@@ -171,7 +171,8 @@ public final class ServerParts {
                     host.disk(),
                     config.data(),
                     new FolderIdentity(config.cluster(), config.id().name(), config.kind()),
-                    host.storage());
+                    host.storage(),
+                    format -> SupportedProtocols.migration(config.protocol(), format));
             reportLoss(config, storage.recovered());
             return storage;
         } catch (DiskException | DiskFullException | IllegalArgumentException e) {

@@ -15,14 +15,17 @@ import dev.quorate.paxos.multi.complete.Message.PreVoteReply;
 import dev.quorate.paxos.multi.complete.Message.Prepare;
 import dev.quorate.paxos.multi.complete.Message.Promise;
 import dev.quorate.paxos.multi.complete.Message.Refusal;
+import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.paxos.multi.complete.Proposal;
 import dev.quorate.paxos.multi.complete.Snapshot;
 import dev.quorate.server.replica.ProtocolCodec;
+import dev.quorate.server.service.CommandFormat;
 import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +57,15 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
 
         /** The node has learned what was chosen before its disk was replaced. */
         record Recovered() implements DiskRecord {}
+
+        /** The proposals so far were accepted in a window of {@link #OLD_WINDOW} slots, whatever their size. */
+        record Migrated() implements DiskRecord {}
     }
+
+    /** From this format of data folders on, the window limits bytes, too. */
+    private static final int FIRST_WITH_BYTE_WINDOW = 8;
+
+    private static final int OLD_WINDOW = 32;
 
     /** More holes than a leader can leave, which would have to propose this far ahead of the chosen slots. */
     private static final int MAX_HOLES = 1 << 20;
@@ -85,7 +96,36 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
             DiskRecord.Compacted.class,
             DiskRecord.Installed.class,
             DiskRecord.Replaced.class,
-            DiskRecord.Recovered.class);
+            DiskRecord.Recovered.class,
+            DiskRecord.Migrated.class);
+
+    static Optional<ByteBuffer> migration(long format) {
+        return format < FIRST_WITH_BYTE_WINDOW
+                ? Optional.of(ByteBuffer.wrap(RECORDS.toBytes(new DiskRecord.Migrated())))
+                : Optional.empty();
+    }
+
+    /**
+     * How many slots after the commit index a command may be. A command from an old log keeps its old window.
+     *
+     * <p>Suppose that an old log ends with five commands of 1 MB, of which none is chosen. Such a command has a window of
+     * three slots, so the node would restart with the first two as chosen. The mark is part of the command, because a
+     * leader may propose it again, and the followers must accept it in the same window.
+     */
+    static int windowBySize(Command command) {
+        return command.name().charAt(0) == CommandFormat.MIGRATED
+                ? OLD_WINDOW
+                : MultiPaxosComplete.windowBySize(command);
+    }
+
+    private static Proposal migrated(Proposal old) {
+        return new Proposal(
+                old.ballot(),
+                old.command()
+                        .map(command -> windowBySize(command) < OLD_WINDOW
+                                ? new Command(CommandFormat.MIGRATED + command.name())
+                                : command));
+    }
 
     /** A hole needs no second byte to say that it has no command. */
     private static void write(Encoder out, Proposal proposal) {
@@ -170,7 +210,9 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
             }
             case DiskRecord.Replaced replaced ->
                 Node.INITIAL.withBallot(replaced.ballot()).withRecovering(true);
-            default -> s.withRecovering(false);
+            case DiskRecord.Recovered _ -> s.withRecovering(false);
+            case DiskRecord.Migrated _ ->
+                s.withLog(s.log().stream().map(MultiPaxosCodec::migrated).toList());
         };
     }
 

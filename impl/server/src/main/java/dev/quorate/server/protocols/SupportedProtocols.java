@@ -17,8 +17,10 @@ import dev.quorate.zab.zookeeper.ServerHeadStart;
 import dev.quorate.zab.zookeeper.ZabReplicatedLog;
 import dev.quorate.zab.zookeeper.ZabTiming;
 import dev.quorate.zab.zookeeper.ZooKeeper;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -73,10 +75,15 @@ public final class SupportedProtocols {
         };
     }
 
+    /** The record that a protocol's log needs if its data folder has an older format. */
+    public static Optional<ByteBuffer> migration(String name, long format) {
+        return name.equals("multi-paxos") ? MultiPaxosCodec.migration(format) : Optional.empty();
+    }
+
     /** Multi-Paxos with any limit; see {@link MultiPaxosComplete}. */
     public static ProtocolAdapter<?, ?, ?> multiPaxos(
             Set<NodeId> nodes, int window, UnaryOperator<List<Command>> condense) {
-        MultiPaxosComplete paxos = new MultiPaxosComplete(nodes, window, condense);
+        MultiPaxosComplete paxos = new MultiPaxosComplete(nodes, window, MultiPaxosCodec::windowBySize, condense);
         return new ProtocolAdapter<>(
                 "multi-paxos",
                 Set.copyOf(nodes),

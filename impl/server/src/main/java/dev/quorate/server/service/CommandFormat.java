@@ -31,6 +31,9 @@ public record CommandFormat<C>(char mark, ByteFormat<C> format) {
     /** The decisions in logs from before format 6. Their leaders recorded no renewals, so their takeovers begin no silence. */
     static final CommandFormat<Decision> OLD_DECISIONS = new CommandFormat<>((char) 4, DECISIONS.format);
 
+    /** The prefix of a long command from an old log of Multi-Paxos. It does not change the command's effect. */
+    public static final char MIGRATED = 8;
+
     /** The commands of clients. */
     public CommandFormat(ByteFormat<C> format) {
         this((char) 2, format);
@@ -48,12 +51,13 @@ public record CommandFormat<C>(char mark, ByteFormat<C> format) {
 
     /** Reads a command. The result is empty if it has another format, as a protocol's no-op does. */
     public Optional<C> read(Command command) {
-        if (command.name().charAt(0) != mark) {
+        int start = command.name().charAt(0) == MIGRATED ? 1 : 0;
+        if (!command.name().startsWith(String.valueOf(mark), start)) {
             return Optional.empty();
         }
         byte[] bytes = command.name().getBytes(StandardCharsets.ISO_8859_1);
         try {
-            return Optional.of(format.from(ByteBuffer.wrap(bytes, 1, bytes.length - 1)));
+            return Optional.of(format.from(ByteBuffer.wrap(bytes).position(start + 1)));
         } catch (MalformedException e) {
             return Optional.empty();
         }

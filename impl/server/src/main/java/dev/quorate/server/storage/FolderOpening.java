@@ -7,11 +7,11 @@ import java.util.List;
  * Opens a data folder, or creates it. Nothing in it is changed until everything was read and found to be good. Then the
  * incomplete files of a power failure or a full disk are deleted.
  *
- * @param number tells this folder from all others
+ * @param identity as it was found
  * @param recovery what was found
  * @param segment the segment for the next records
  */
-record FolderOpening(long number, Recovery recovery, Segment segment) {
+record FolderOpening(IdentityFile identity, Recovery recovery, Segment segment) {
     static FolderOpening of(Folder folder, FolderIdentity identity, Options options) throws IOException {
         if (!folder.names().contains(FileNames.IDENTITY)) {
             create(folder, identity, options);
@@ -23,11 +23,7 @@ record FolderOpening(long number, Recovery recovery, Segment segment) {
         folder.disk().forceFolder(folder.path());
         removeLeftOver(folder, folder.names());
         Checkpoints.deleteOlder(folder, recovery.checkpoint());
-        if (found.format() < IdentityFile.FORMAT) {
-            // From now on, older releases must refuse the folder.
-            folder.put(FileNames.IDENTITY, new IdentityFile(identity, found.secret(), IdentityFile.FORMAT).text());
-        }
-        return new FolderOpening(found.number(), recovery, resume(folder, recovery, options));
+        return new FolderOpening(found, recovery, resume(folder, recovery, options));
     }
 
     /** Writes the identity last, so that a folder with an identity also has a log. */

@@ -19,19 +19,12 @@ import java.util.regex.Pattern;
  */
 record IdentityFile(FolderIdentity identity, long secret, long format) {
     /**
-     * Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. Format 5 has
-     * members that are named after their data folders. Format 6 records for how long sessions have been silent. Format 7
-     * has the history that a follower of Zab is receiving. In format 8, a large command of Multi-Paxos shows that
-     * earlier slots are chosen. In format 9, snapshots and checkpoints end with a hash of their checksums. In format
-     * 10, the members have the terms in which leaders have decided on them. In format 11, a request of etcd's clients
-     * may have a limit for its cost.
+     * Increase it when an older release would misread a folder. {@code StoredDataTest} opens the formats 3, 4 and 11. In
+     * format 12, a command of Multi-Paxos may have a prefix.
      */
-    static final int FORMAT = 11;
+    static final int FORMAT = 12;
 
     private static final int OLDEST_FORMAT = 3;
-
-    /** In an older log, this release would take open slots for chosen ones. */
-    private static final int OLDEST_MULTI_PAXOS = 8;
 
     private static final int MAX_BYTES = 4096;
     private static final Pattern FIRST_LINE = Pattern.compile("quorate data folder, format ([0-9]{1,9})");
@@ -66,10 +59,6 @@ record IdentityFile(FolderIdentity identity, long secret, long format) {
         Matcher whole = WHOLE.matcher(text);
         if (!whole.matches() || !whole.group(7).equals(checksum(whole.group(1)))) {
             throw DiskException.corrupt(path, 0, "the identity cannot be read");
-        }
-        if (format < OLDEST_MULTI_PAXOS && whole.group(5).startsWith("multi-paxos")) {
-            throw new DiskException(path + " has format " + format + ", which this release cannot read for Multi-Paxos;"
-                    + " take a backup with the release that wrote it, and restore that");
         }
         return new IdentityFile(
                 new FolderIdentity(whole.group(3), whole.group(4), whole.group(5)),

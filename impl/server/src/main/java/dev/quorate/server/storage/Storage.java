@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * The durable storage of a replica: a log of records, and a checkpoint that replaces the first of them by fewer.
@@ -38,6 +39,7 @@ public final class Storage implements AutoCloseable {
     private final Recovery recovery;
     private Segment segment;
     private boolean used;
+    private long tornBytes;
 
     /** The length of the last batch for which there was no space. */
     private int refusedBytes;
@@ -50,7 +52,7 @@ public final class Storage implements AutoCloseable {
         this.folder = folder;
         this.options = options;
         this.lock = lock;
-        this.number = opening.number();
+        this.number = opening.identity().number();
         this.recovery = opening.recovery();
         this.secret = recovery.secret();
         this.batch =
@@ -58,6 +60,7 @@ public final class Storage implements AutoCloseable {
         this.segment = opening.segment();
         this.synced = recovery.tail().last();
         this.checkpoint = recovery.checkpoint();
+        this.tornBytes = recovery.tail().tornBytes();
     }
 
     /** Like {@link #open(Disk, Path, FolderIdentity, Options)}, with {@link Options#DEFAULT}. */
@@ -65,22 +68,34 @@ public final class Storage implements AutoCloseable {
         return open(disk, folder, identity, Options.DEFAULT);
     }
 
+    /** Like {@link #open(Disk, Path, FolderIdentity, Options, LongFunction)}, for records that need no migration. */
+    public static Storage open(Disk disk, Path folder, FolderIdentity identity, Options options) {
+        return open(disk, folder, identity, options, _ -> Optional.empty());
+    }
+
     /**
      * Opens a data folder, or creates it. Reads everything in it, and cuts off an incomplete batch at the end of the
      * log.
      *
+     * @param migration given an older format of the folder, a record to append to its log. After a crash, the log may
+     *     get that record twice
      * @throws DiskException if the data folder belongs to another node, cluster, protocol or release; if it is in use,
      *     incomplete or corrupt, or contains other files; or if the disk fails. Unless the disk failed, nothing was
      *     changed
      * @throws DiskFullException if there is no space to create it, or to continue its log
      */
-    public static Storage open(Disk disk, Path folder, FolderIdentity identity, Options options) {
+    public static Storage open(
+            Disk disk,
+            Path folder,
+            FolderIdentity identity,
+            Options options,
+            LongFunction<Optional<ByteBuffer>> migration) {
         try {
             disk.createFolders(folder);
             Closeable lock = disk.lock(folder.resolve(FileNames.LOCK))
                     .orElseThrow(() -> new DiskException("data folder " + folder
                             + " is in use by another server; stop that server, or use another folder"));
-            return openLocked(new Folder(disk, folder), identity, options, lock);
+            return openLocked(new Folder(disk, folder), identity, options, lock, migration);
         } catch (NoSpaceException e) {
             throw new DiskFullException("cannot write to data folder " + folder + "; free some space", e);
         } catch (IOException e) {
@@ -91,10 +106,29 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    private static Storage openLocked(Folder folder, FolderIdentity identity, Options options, Closeable lock)
+    private static Storage openLocked(
+            Folder folder,
+            FolderIdentity identity,
+            Options options,
+            Closeable lock,
+            LongFunction<Optional<ByteBuffer>> migration)
             throws IOException {
         try {
-            return new Storage(folder, options, lock, FolderOpening.of(folder, identity, options));
+            FolderOpening opening = FolderOpening.of(folder, identity, options);
+            long format = opening.identity().format();
+            if (format == IdentityFile.FORMAT) {
+                return new Storage(folder, options, lock, opening);
+            }
+            try (Storage old = new Storage(folder, options, () -> {}, opening)) {
+                // An empty log must stay empty: it shows that a server has not begun yet.
+                migration.apply(format).filter(_ -> old.synced > 0).ifPresent(old::append);
+                old.sync();
+                // From here on, older releases refuse the folder.
+                folder.put(FileNames.IDENTITY, new IdentityFile(identity, old.secret, IdentityFile.FORMAT).text());
+            }
+            Storage migrated = openLocked(folder, identity, options, lock, migration);
+            migrated.tornBytes = opening.recovery().tail().tornBytes();
+            return migrated;
         } catch (Throwable e) {
             lock.close();
             throw e;
@@ -156,7 +190,7 @@ public final class Storage implements AutoCloseable {
                 recovery.checkpoint(),
                 recovery.tail().last(),
                 recovery.segments().size(),
-                recovery.tail().tornBytes());
+                tornBytes);
     }
 
     /**

@@ -434,17 +434,6 @@ class StorageTest {
     }
 
     @Test
-    void anOldFolderOfMultiPaxosIsRefused() throws IOException {
-        open().close();
-        FolderIdentity paxos = new FolderIdentity("c", "n1", "multi-paxos");
-        new Folder(new FileDisk(), folder()).put("identity", new IdentityFile(paxos, 1, 7).text());
-        assertTrue(refused(paxos).contains("has format 7, which this release cannot read for Multi-Paxos"));
-        Folder files = new Folder(new FileDisk(), folder());
-        files.put("identity", new IdentityFile(paxos, 1, 8).text());
-        assertEquals(paxos, IdentityFile.read(files).identity());
-    }
-
-    @Test
     void anUnknownFormatIsRefused() throws IOException {
         try (Storage storage = open()) {
             sync(storage, "a");
@@ -452,9 +441,9 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 11", "format 12"));
+        Files.writeString(identity, text.replace("format 12", "format 13"));
         assertTrue(
-                refused(IDENTITY).startsWith(identity + " has format 12, but this release reads format 11; start the"));
+                refused(IDENTITY).startsWith(identity + " has format 13, but this release reads format 12; start the"));
         Files.writeString(identity, text);
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);

@@ -76,11 +76,12 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
     public MultiPaxosComplete(Set<NodeId> nodes, int window, UnaryOperator<List<Command>> condense) {
-        this(
-                nodes,
-                window,
-                command -> 1 + WINDOW_BYTES / Math.max(command.name().length(), 1),
-                condense);
+        this(nodes, window, MultiPaxosComplete::windowBySize, condense);
+    }
+
+    /** The usual limit on large commands. */
+    public static int windowBySize(Command command) {
+        return 1 + WINDOW_BYTES / Math.max(command.name().length(), 1);
     }
 
     /**
