@@ -13,6 +13,7 @@ import dev.quorate.server.replica.ReplicaLoop;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.StateComparison;
 import dev.quorate.server.replica.Turns;
+import dev.quorate.server.replica.UndecodableEntryException;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.FileDisk;
 import dev.quorate.server.storage.Options;
@@ -203,7 +204,7 @@ public final class Server implements AutoCloseable {
         try {
             if (why instanceof DiskException) {
                 LOG.error("{}: replica stopped because its disk failed: {}", config.id(), why.getMessage());
-            } else if (why instanceof StateComparison.WrongStateException) {
+            } else if (why instanceof StateComparison.WrongStateException || why instanceof UndecodableEntryException) {
                 LOG.error("{}: replica stopped because {}", config.id(), why.getMessage());
             } else {
                 LOG.error("{}: replica stopped because of a bug in Quorate", config.id(), why);

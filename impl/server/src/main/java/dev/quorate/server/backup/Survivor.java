@@ -165,7 +165,15 @@ public final class Survivor {
             }
             Optional<Command> command = adapter.log().command(node, index + 1);
             if (command.isPresent()) {
-                state = machine.apply(state, command.get()).state();
+                try {
+                    state = machine.apply(state, command.get()).state();
+                } catch (Decoder.MalformedException e) {
+                    isDamaged = true;
+                    say(
+                            "DAMAGED: entry %d cannot be decoded (%s). Try the release that wrote it",
+                            index + 1, e.getMessage());
+                    return Optional.of(new Reached<>(index, state));
+                }
                 commands++;
             }
         }
@@ -190,7 +198,7 @@ public final class Survivor {
         }
         if (last < log.lastIndex()) {
             say(
-                    "dropped: entries %d to %d, because this server lacks the first of them, or has overwritten it later",
+                    "dropped: entries %d to %d, because the first of them is missing, cannot be decoded, or was overwritten later",
                     last + 1, log.lastIndex());
         }
         say("may be lost: writes that the other servers acknowledged without this one");

@@ -4,7 +4,9 @@ import dev.quorate.core.Command;
 import dev.quorate.forwarding.Decision;
 import dev.quorate.forwarding.Forwarding;
 import dev.quorate.forwarding.View;
+import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.server.replica.Machine;
+import dev.quorate.server.wire.Decoder.MalformedException;
 import dev.quorate.silence.SilentSessions;
 import java.util.Locale;
 import java.util.Optional;
@@ -83,9 +85,11 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
      */
     Chores<C, S> chores(LongSupplier quota);
 
-    /** Reads a command. One that does not belong to this machine is read as {@link #nothing}. */
+    /** Reads a command. The no-op of Multi-Paxos is read as {@link #nothing}. */
     private C decode(Command command) {
-        return commands().read(command).orElseGet(this::nothing);
+        return command.equals(MultiPaxosComplete.NO_OP)
+                ? nothing()
+                : commands().read(command).orElseThrow(() -> new MalformedException("its kind is unknown"));
     }
 
     @Override

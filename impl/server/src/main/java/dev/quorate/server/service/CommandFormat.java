@@ -49,18 +49,18 @@ public record CommandFormat<C>(char mark, ByteFormat<C> format) {
         return new Command(out.toByteString());
     }
 
-    /** Reads a command. The result is empty if it has another format, as a protocol's no-op does. */
+    /**
+     * Reads a command. The result is empty if it has another mark, as a protocol's no-op does.
+     *
+     * @throws MalformedException if it has this mark, but cannot be decoded
+     */
     public Optional<C> read(Command command) {
         int start = command.name().charAt(0) == MIGRATED ? 1 : 0;
         if (!command.name().startsWith(String.valueOf(mark), start)) {
             return Optional.empty();
         }
         byte[] bytes = command.name().getBytes(StandardCharsets.ISO_8859_1);
-        try {
-            return Optional.of(format.from(ByteBuffer.wrap(bytes).position(start + 1)));
-        } catch (MalformedException e) {
-            return Optional.empty();
-        }
+        return Optional.of(format.from(ByteBuffer.wrap(bytes).position(start + 1)));
     }
 
     /** Whether the log can take a command. A longer one could keep a follower from ever catching up. */

@@ -1,6 +1,7 @@
 package dev.quorate.server.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.core.Command;
 import dev.quorate.etcd.Answer;
@@ -25,10 +26,12 @@ import dev.quorate.etcd.Sorting;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
+import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.replica.Machine;
 import dev.quorate.server.storage.RecordReader;
 import dev.quorate.server.storage.RecordWriter;
+import dev.quorate.server.wire.Decoder.MalformedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -111,8 +114,8 @@ class EtcdMachineTest {
         for (int i = 0; i < 200; i++) {
             deep = new Txn(List.of(), List.of((Request.Operation) deep), List.of());
         }
-        assertEquals(
-                Optional.empty(), EtcdMachine.COMMANDS.read(EtcdMachine.COMMANDS.write(new Submission(0, 0, deep))));
+        Command command = EtcdMachine.COMMANDS.write(new Submission(0, 0, deep));
+        assertThrows(MalformedException.class, () -> EtcdMachine.COMMANDS.read(command));
     }
 
     @Test
@@ -140,7 +143,7 @@ class EtcdMachineTest {
     @Test
     void aProtocolsOwnCommandDoesNothing() {
         State state = after(REQUESTS);
-        assertEquals(state, machine.apply(state, new Command("no-op")).state());
+        assertEquals(state, machine.apply(state, MultiPaxosComplete.NO_OP).state());
     }
 
     /** These bytes once stopped every replica, at every start: a transaction "put a 1; get a --limit=-1". */

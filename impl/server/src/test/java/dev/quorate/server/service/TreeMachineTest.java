@@ -3,7 +3,7 @@ package dev.quorate.server.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.core.Command;
+import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.CreateMode;
@@ -126,7 +126,7 @@ class TreeMachineTest {
 
     @Test
     void aProtocolsOwnCommandOnlyTakesAZxid() {
-        State state = machine.apply(machine.initial(), new Command("no-op")).state();
+        State state = machine.apply(machine.initial(), MultiPaxosComplete.NO_OP).state();
         assertEquals(machine.initial().tree(), state.tree());
         assertEquals(1, state.zxid());
     }
