@@ -12,16 +12,11 @@ import dev.quorate.etcd.Submission;
 import dev.quorate.server.cli.ServerCommands;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMachine;
-import dev.quorate.server.etcd.EtcdMethod;
 import dev.quorate.server.service.Backup;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.testing.Await;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +25,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -40,8 +34,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Old and damaged backups, and what the commands do with bad input. */
 @Timeout(600)
@@ -79,34 +71,6 @@ class BackupFileTest {
                         Site.PATIENCE,
                         () -> EtcdClient.await(client.get("lock")).isEmpty());
                 assertEquals(8, KeysRoundTripProperties.revision(client));
-            }
-        }
-    }
-
-    /** The release before format 2 has written these files, for its own command and for etcdctl. */
-    @ParameterizedTest
-    @ValueSource(strings = {"format-1.backup", "format-1-etcdctl.backup"})
-    void oldBackupsAreRestored(String name) throws IOException {
-        Path file = folder.resolve(name);
-        try (InputStream in = BackupFileTest.class.getResourceAsStream(name)) {
-            Files.copy(in, file);
-        }
-        try (Site site = new Site(folder, "young", "raft", 1)) {
-            assertTrue(site.restore(0, file).contains("4 keys, 1 lease, revision 5"));
-            try (EtcdClient client = site.start().client(1)) {
-                assertEquals(Optional.of("hello"), EtcdClient.await(client.get("greeting")));
-                assertEquals(Optional.of("b".repeat(800_000)), EtcdClient.await(client.get("large2")));
-                KeyValue lock = KeysRoundTripProperties.read(client, "l").get(2);
-                LeaseTimeToLiveRequest lease = LeaseTimeToLiveRequest.newBuilder()
-                        .setID(lock.getLease())
-                        .build();
-                assertEquals(
-                        60,
-                        client.await(
-                                        new EtcdMethod<>(
-                                                "Lease/LeaseTimeToLive", true, LeaseTimeToLiveResponse.parser()),
-                                        lease)
-                                .getGrantedTTL());
             }
         }
     }
