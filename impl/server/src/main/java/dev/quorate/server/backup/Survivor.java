@@ -171,7 +171,7 @@ public final class Survivor {
                     isDamaged = true;
                     say(
                             "DAMAGED: entry %d cannot be decoded (%s). Try the release that wrote it",
-                            index + 1, e.getMessage());
+                            index + 1, requireNonNullElse(e.getMessage(), e));
                     return Optional.of(new Reached<>(index, state));
                 }
                 commands++;

@@ -55,7 +55,7 @@ class StoredDataTest {
             String changed = ".* /new .*|znode / .*";
             assertLines(without(changed, recorded), without(changed, written));
 
-            site.close();
+            List.of(1, 2, 3).forEach(site::stop);
             site.start();
             for (int server = 1; server <= 3; server++) {
                 assertLines(written, contents(site.server(server), name, recorded));

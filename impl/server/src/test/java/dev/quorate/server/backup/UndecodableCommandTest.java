@@ -37,14 +37,14 @@ class UndecodableCommandTest {
             try (EtcdClient client = site.start().client(1)) {
                 List.of("first", "second", "third").forEach(key -> EtcdClient.await(client.put(key, "v")));
             }
-            site.close();
+            site.stop(1);
             replaceInLog(site.data(1), INTACT, UNDECODABLE);
 
             site.start(1);
             String message = site.server(1).failure().join().getMessage();
             assertTrue(
                     message.matches("entry \\d+ of its log cannot be decoded .* Start the release that .*"), message);
-            site.close();
+            site.stop(1);
 
             for (String output :
                     List.of(Site.run(1, "snapshot", "verify", site.data(1)), young.restore(1, site.data(1)))) {
