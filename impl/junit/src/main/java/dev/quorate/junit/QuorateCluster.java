@@ -1,7 +1,7 @@
 package dev.quorate.junit;
 
 import dev.quorate.server.ServerConfig;
-import dev.quorate.server.admin.Addresses;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.testing.Ports;

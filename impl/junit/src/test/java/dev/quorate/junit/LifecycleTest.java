@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;

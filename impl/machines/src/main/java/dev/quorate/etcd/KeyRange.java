@@ -22,4 +22,17 @@ public record KeyRange(String key, String end) {
                 ? other.equals(key)
                 : other.compareTo(key) >= 0 && (end.equals(NO_END) || other.compareTo(end) < 0);
     }
+
+    /** A text with which all keys of this range begin. */
+    String prefix() {
+        return isSingleKey() ? key : end.equals(NO_END) ? "" : commonPrefix(key, end);
+    }
+
+    static String commonPrefix(String one, String other) {
+        int length = 0;
+        while (length < Math.min(one.length(), other.length()) && one.charAt(length) == other.charAt(length)) {
+            length++;
+        }
+        return one.substring(0, length);
+    }
 }

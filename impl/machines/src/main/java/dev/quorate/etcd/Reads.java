@@ -18,20 +18,21 @@ public final class Reads {
         if (error.isPresent()) {
             return new Failed(s.revision(), error.get());
         }
-        PSortedMap<String, KeyValue> keys = range.revision() <= 0 || range.revision() == s.revision()
-                ? s.store().keys(range.keys())
-                : s.store().keysAt(range.revision(), range.keys());
+        PSortedMap<String, KeyValue> present = s.store().keys(range.keys());
+        boolean isPresent = range.revision() <= 0 || range.revision() == s.revision();
+        long count = isPresent ? present.size() : s.store().countAt(range.revision(), range.keys());
         if (range.countOnly()) {
-            return new Found(s.revision(), List.of(), keys.size(), false);
+            return new Found(s.revision(), List.of(), count, false);
         }
         long limit = range.limit() <= 0 ? Long.MAX_VALUE : range.limit();
-        List<KeyValue> some = some(range, keys);
+        List<KeyValue> some =
+                some(range, isPresent ? present.values().stream() : s.store().keysAt(range.revision(), range.keys()));
         boolean more = some.size() > limit;
         Stream<KeyValue> found = some.stream().limit(limit);
         return new Found(
                 s.revision(),
                 range.keysOnly() ? found.map(KeyValue::withoutValue).toList() : found.toList(),
-                keys.size(),
+                count,
                 more);
     }
 
@@ -44,9 +45,8 @@ public final class Reads {
     }
 
     /** The keys that the client wants, sorted. If there are more than the limit, one of the others follows. */
-    private static List<KeyValue> some(Range range, PSortedMap<String, KeyValue> keys) {
-        Stream<KeyValue> found = keys.values().stream()
-                .limit(mostKeysRead(range))
+    private static List<KeyValue> some(Range range, Stream<KeyValue> keys) {
+        Stream<KeyValue> found = keys.limit(mostKeysRead(range))
                 .filter(kv -> range.modRevision().contain(kv.modRevision())
                         && range.createRevision().contain(kv.createRevision()));
         return range.sorting().comparator().map(found::sorted).orElse(found).toList();

@@ -38,7 +38,7 @@ public record Sorting(Target target, Order order) {
     }
 
     /** How to sort keys that are sorted by name, or nothing if they can stay so. */
-    Optional<Comparator<KeyValue>> comparator() {
+    public Optional<Comparator<KeyValue>> comparator() {
         if (target == Target.KEY && order != Order.DESCENDING) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package dev.quorate.etcd;
 
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -43,22 +45,19 @@ public record Watch(KeyRange keys, long next) {
     /**
      * The next events of a watch that is not compacted. Sends a revision as a whole.
      *
-     * @param limit how many events to look at, approximately. If the watch is still behind after this, there are more
+     * @param limit how many events to send, approximately. If the watch is still behind after this, there are more
      */
     public Delivery deliver(State s, int limit) {
-        List<Event> events = s.store().eventsSince(next);
-        int end = Math.min(limit, events.size());
-        while (end > 0
-                && end < events.size()
-                && events.get(end).revision() == events.get(end - 1).revision()) {
-            end++;
+        List<Event> events = new ArrayList<>();
+        for (Iterator<Event> all = s.store().events().since(next, keys).iterator(); all.hasNext(); ) {
+            Event event = all.next();
+            if (events.size() >= limit
+                    && (events.isEmpty() || event.revision() > events.getLast().revision())) {
+                return new Delivery(events, reached(event.revision() - 1));
+            }
+            events.add(event);
         }
-        long reached = end < events.size() ? events.get(end).revision() - 1 : s.revision();
-        return new Delivery(
-                events.subList(0, end).stream()
-                        .filter(event -> keys.contains(event.key()))
-                        .toList(),
-                reached(reached));
+        return new Delivery(events, reached(s.revision()));
     }
 
     /** The watch after all events up to this revision were sent. */

@@ -6,15 +6,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
+import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
@@ -25,12 +26,10 @@ import org.pcollections.TreePMap;
  * @param <W> identifies a watch
  * @param revision all events up to this revision were sent
  * @param byId the watches. Their own {@code next} may be lower; see {@link #get}
- * @param byKey the watches of a single key. It is sorted, because a client could choose keys with one hash code
- * @param ranges the other watches
+ * @param byPrefix the watches by their keys, and these by their common prefix. So a change meets only the watches whose prefix
+ *     its key has
  */
-public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W>> byKey, PSet<W> ranges) {
-    /** A binary search among the events costs about as much as to look at this many. */
-    public static final int SEARCH_STEPS = 20;
+public record Watches<W>(long revision, PMap<W, Watch> byId, PSortedMap<String, PMap<KeyRange, PSet<W>>> byPrefix) {
 
     /**
      * The watches in a new state of the server.
@@ -42,7 +41,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
 
     /** No watches, at a server in this state. */
     public static <W> Watches<W> none(State s) {
-        return new Watches<>(s.revision(), HashTreePMap.empty(), TreePMap.empty(), HashTreePSet.empty());
+        return new Watches<>(s.revision(), HashTreePMap.empty(), TreePMap.empty());
     }
 
     /** Adds a watch that is not behind. */
@@ -50,28 +49,22 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
         if (watch.next() <= revision) {
             throw new IllegalArgumentException("the watch is behind: it needs revision " + watch.next());
         }
-        KeyRange keys = watch.keys();
-        return keys.isSingleKey()
-                ? new Watches<>(
-                        revision,
-                        byId.plus(id, watch),
-                        byKey.plus(keys.key(), of(keys.key()).plus(id)),
-                        ranges)
-                : new Watches<>(revision, byId.plus(id, watch), byKey, ranges.plus(id));
+        return new Watches<>(revision, byId.plus(id, watch), change(watch.keys(), ids -> ids.plus(id)));
     }
 
     /** Removes a watch, if it is there. */
     public Watches<W> remove(W id) {
-        if (!byId.containsKey(id)) {
-            return this;
-        }
-        String key = stored(id).keys().key();
-        PSet<W> others = of(key).minus(id);
-        return new Watches<>(
-                revision,
-                byId.minus(id),
-                others.isEmpty() ? byKey.minus(key) : byKey.plus(key, others),
-                ranges.minus(id));
+        return byId.containsKey(id)
+                ? new Watches<>(revision, byId.minus(id), change(stored(id).keys(), ids -> ids.minus(id)))
+                : this;
+    }
+
+    private PSortedMap<String, PMap<KeyRange, PSet<W>>> change(KeyRange keys, UnaryOperator<PSet<W>> change) {
+        String prefix = keys.prefix();
+        PMap<KeyRange, PSet<W>> before = byPrefix.getOrDefault(prefix, HashTreePMap.empty());
+        PSet<W> ids = change.apply(before.getOrDefault(keys, HashTreePSet.empty()));
+        PMap<KeyRange, PSet<W>> after = ids.isEmpty() ? before.minus(keys) : before.plus(keys, ids);
+        return after.isEmpty() ? byPrefix.minus(prefix) : byPrefix.plus(prefix, after);
     }
 
     /** A watch that is here, as far as it has got. */
@@ -81,10 +74,6 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
 
     private Watch stored(W id) {
         return requireNonNull(byId.get(id));
-    }
-
-    private PSet<W> of(String key) {
-        return byKey.getOrDefault(key, HashTreePSet.empty());
     }
 
     /** The watches after the server has reached a later state, by its log or by a snapshot. */
@@ -97,8 +86,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
         for (W id : compacted) {
             rest = rest.remove(id);
         }
-        return new Advanced<>(
-                new Watches<>(s.revision(), rest.byId, rest.byKey, rest.ranges), rest.eventsSince(s), compacted);
+        return new Advanced<>(new Watches<>(s.revision(), rest.byId, rest.byPrefix), rest.eventsSince(s), compacted);
     }
 
     private Map<W, List<Event>> eventsSince(State s) {
@@ -106,38 +94,44 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
             // Every server looks after every write, and many have no watches.
             return Map.of();
         }
-        Map<W, List<Event>> events = new LinkedHashMap<>();
-        List<Event> all = s.store().eventsSince(revision + 1);
-        Set<W> concerned = concernedRanges(all);
-        for (Event event : all) {
-            of(event.key()).forEach(id -> add(events, id, event));
-            concerned.forEach(id -> add(events, id, event));
+        // Watches of the same keys share one list.
+        Map<KeyRange, List<Event>> byRange = new LinkedHashMap<>();
+        for (Event event : s.store().eventsSince(revision + 1)) {
+            forEachRangeOf(
+                    event.key(),
+                    keys -> byRange.computeIfAbsent(keys, _ -> new ArrayList<>())
+                            .add(event));
         }
+        Map<W, List<Event>> events = new LinkedHashMap<>();
+        byRange.forEach((keys, all) -> {
+            for (W id :
+                    requireNonNull(requireNonNull(byPrefix.get(keys.prefix())).get(keys))) {
+                long next = stored(id).next();
+                if (next <= all.getLast().revision()) {
+                    events.put(
+                            id,
+                            next <= all.getFirst().revision()
+                                    ? all
+                                    : all.stream()
+                                            .filter(event -> event.revision() >= next)
+                                            .toList());
+                }
+            }
+        });
         return Collections.unmodifiableMap(events);
     }
 
-    /** The watches of ranges that must look at these events. A deletion of many keys must not cost each other watch a pass. */
-    public Set<W> concernedRanges(List<Event> events) {
-        if (events.size() <= SEARCH_STEPS || ranges.size() <= SEARCH_STEPS) {
-            return ranges;
-        }
-        List<String> keys = events.stream().map(Event::key).sorted().toList();
-        Set<W> concerned = new LinkedHashSet<>();
-        for (W id : ranges) {
-            KeyRange range = stored(id).keys();
-            int found = Collections.binarySearch(keys, range.key());
-            int first = found >= 0 ? found : -found - 1;
-            if (first < keys.size() && range.contains(keys.get(first))) {
-                concerned.add(id);
+    /** Visits the watched ranges that contain a key. Finds the prefixes of the key from the longest to the shortest. */
+    private void forEachRangeOf(String key, Consumer<KeyRange> visit) {
+        for (String prefix = byPrefix.floorKey(key); prefix != null; ) {
+            if (key.startsWith(prefix)) {
+                requireNonNull(byPrefix.get(prefix)).keySet().stream()
+                        .filter(keys -> keys.contains(key))
+                        .forEach(visit);
+                prefix = byPrefix.lowerKey(prefix);
+            } else {
+                prefix = byPrefix.floorKey(KeyRange.commonPrefix(key, prefix));
             }
-        }
-        return concerned;
-    }
-
-    private void add(Map<W, List<Event>> events, W id, Event event) {
-        Watch watch = stored(id);
-        if (event.revision() >= watch.next() && watch.keys().contains(event.key())) {
-            events.computeIfAbsent(id, none -> new ArrayList<>()).add(event);
         }
     }
 

@@ -42,7 +42,7 @@ class EtcdProperties {
             KeyRange range = requests.range();
             assertEquals(
                     in(range, past.get(revision)),
-                    List.copyOf(s.store().keysAt(revision, range).values()));
+                    s.store().keysAt(revision, range).toList());
         }
         assertTrue(s.revision() > REQUESTS / 4, () -> "too few changes: " + past.size());
     }
@@ -64,26 +64,6 @@ class EtcdProperties {
             leases = leases.move(KeyValue.absent(kv.key()), kv);
         }
         assertEquals(leases, s.leases());
-    }
-
-    @Property(tries = 15)
-    void ofManyEventsARangeIsConcernedIffItHasOne(@ForAll long seed) {
-        RandomRequests requests = new RandomRequests(seed);
-        State s = StateMachine.initial();
-        Watches<Integer> watches = Watches.none(s);
-        while (watches.ranges().size() <= Watches.SEARCH_STEPS) {
-            watches = watches.add(watches.byId().size(), Watch.start(requests.range(), 0, s));
-        }
-        List<String> keys = List.of("b", requests.range().key() + (seed % 2 == 0 ? "" : "x"));
-        for (int i = 0; s.store().events().size() <= Watches.SEARCH_STEPS; i++) {
-            s = StateMachine.execute(s, Request.Put.of(keys.get(i % 2), "")).state();
-        }
-        List<Event> events = s.store().events();
-        for (int id : watches.ranges()) {
-            assertEquals(
-                    events.stream().map(Event::key).anyMatch(watches.get(id).keys()::contains),
-                    watches.concernedRanges(events).contains(id));
-        }
     }
 
     /** Watches advance together, fall behind, and catch up in small steps. Each client receives every event once. */

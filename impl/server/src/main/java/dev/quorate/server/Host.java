@@ -2,7 +2,7 @@ package dev.quorate.server;
 
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.protocols.SupportedProtocols;
-import dev.quorate.server.replica.Pace;
+import dev.quorate.server.snapshots.Pace;
 import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.Options;
 import java.util.concurrent.Executor;

@@ -2,18 +2,22 @@ package dev.quorate.server;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.grpc.GrpcServer;
+import dev.quorate.server.monitoring.ClusterMonitor;
+import dev.quorate.server.monitoring.HttpPages;
+import dev.quorate.server.monitoring.Metrics;
+import dev.quorate.server.net.Addresses;
+import dev.quorate.server.operators.AdminService;
+import dev.quorate.server.operators.Handover;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.peers.TransportLimits;
 import dev.quorate.server.protocols.SupportedProtocols;
-import dev.quorate.server.replica.Pace;
+import dev.quorate.server.replica.CannotContinueException;
 import dev.quorate.server.replica.ReplicaLoop;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.StateComparison;
 import dev.quorate.server.replica.Turns;
-import dev.quorate.server.replica.UndecodableEntryException;
+import dev.quorate.server.snapshots.Pace;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.FileDisk;
 import dev.quorate.server.storage.Options;
@@ -80,14 +84,20 @@ public final class Server implements AutoCloseable {
         replica = parts.participant;
         // An operator may ask before the transport is known here.
         CompletableFuture<Executor> loop = new CompletableFuture<>();
-        admin = new AdminService(parts, task -> loop.join().execute(task)).start();
+        admin = new AdminService(
+                        config.access(),
+                        parts.membership,
+                        parts.view(),
+                        parts.operators,
+                        task -> loop.join().execute(task))
+                .start();
         undo.push(admin::close);
         transport = openTransport();
         undo.push(transport::close);
         // Once more, because its connections must end while their thread runs.
         undo.push(admin::close);
         loop.complete(transport.thread());
-        metrics.watch(parts, transport, admin);
+        watchMetrics();
         http = openHttp();
         undo.push(() -> http.ifPresent(HttpPages::close));
         zookeeper = openZooKeeper();
@@ -159,7 +169,9 @@ public final class Server implements AutoCloseable {
     }
 
     private Transport openTransport() throws IOException {
-        TransportLimits limits = TransportLimits.DEFAULT.withFrames(Options.DEFAULT.recordBytes());
+        TransportLimits limits = TransportLimits.DEFAULT
+                .withFrames(Options.DEFAULT.recordBytes())
+                .withQueues(config.replica().budget().messages());
         var network = new Transport.Config(
                 config.cluster(), config.kind(), config.id(), config.bind(), config.members(), config.tls(), limits);
         Transport opened = Transport.open(network, parts.membership(), admin::adopt);
@@ -168,11 +180,28 @@ public final class Server implements AutoCloseable {
         return opened;
     }
 
+    private void watchMetrics() {
+        metrics.watch(replica, parts.view(), transport, admin);
+        metrics.gauge(
+                "quota.bytes",
+                "maximum size of the keys and values",
+                config.replica().budget()::quota);
+        metrics.gauge(
+                "cluster.version",
+                "version of the formats that the cluster uses",
+                () -> parts.bookmarks.cluster().version());
+        metrics.gauge(
+                "differing",
+                "number of servers whose state differs from that of this one",
+                parts.comparison::differing);
+        metrics.counter("fsyncs", "fsync calls", parts, all -> all.storage.fsyncs());
+    }
+
     private Optional<HttpPages> openHttp() throws IOException {
         if (config.http().isEmpty()) {
             return Optional.empty();
         }
-        ClusterMonitor monitor = new ClusterMonitor(parts);
+        ClusterMonitor monitor = new ClusterMonitor(parts.view(), parts::standing, config.tls());
         return Optional.of(new HttpPages(config.http().get(), metrics, monitor));
     }
 
@@ -204,7 +233,7 @@ public final class Server implements AutoCloseable {
         try {
             if (why instanceof DiskException) {
                 LOG.error("{}: replica stopped because its disk failed: {}", config.id(), why.getMessage());
-            } else if (why instanceof StateComparison.WrongStateException || why instanceof UndecodableEntryException) {
+            } else if (why instanceof CannotContinueException) {
                 LOG.error("{}: replica stopped because {}", config.id(), why.getMessage());
             } else {
                 LOG.error("{}: replica stopped because of a bug in Quorate", config.id(), why);

@@ -7,9 +7,10 @@ import dev.quorate.server.backup.ClusterKind;
 import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.members.Roster;
-import dev.quorate.server.peers.Tls;
+import dev.quorate.server.net.Tls;
+import dev.quorate.server.operators.Access;
 import dev.quorate.server.protocols.SupportedProtocols;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.server.service.ClientMachine;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.server.zookeeper.TreeMachine;
@@ -47,7 +48,7 @@ public record ServerConfig(
         Optional<ClientPort.Config> zookeeper,
         Optional<EtcdPort.Config> etcd,
         Optional<InetSocketAddress> http,
-        Replica.Options replica,
+        ReplicaOptions replica,
         Tracing tracing) {
     public ServerConfig {
         if (!members.containsKey(id)) {
@@ -78,7 +79,7 @@ public record ServerConfig(
                 Optional.empty(),
                 Optional.of(new EtcdPort.Config(new InetSocketAddress(bind.getAddress(), 0), Optional.empty())),
                 Optional.empty(),
-                Replica.Options.DEFAULT,
+                ReplicaOptions.DEFAULT,
                 Tracing.none());
     }
 
@@ -88,7 +89,7 @@ public record ServerConfig(
     }
 
     /** A copy with other replica limits. */
-    public ServerConfig withReplica(Replica.Options options) {
+    public ServerConfig withReplica(ReplicaOptions options) {
         return new ServerConfig(
                 id, cluster, members, data, protocol, bind, tls, zookeeper, etcd, http, options, tracing);
     }
@@ -105,9 +106,8 @@ public record ServerConfig(
                 id, cluster, members, data, protocol, bind, tls, tree, Optional.empty(), http, replica, tracing);
     }
 
-    /** The name and the hashed password of ZooKeeper's superuser. */
-    Optional<String> superuser() {
-        return zookeeper.flatMap(ClientPort.Config::superuser);
+    Access access() {
+        return new Access(cluster, tls, zookeeper.flatMap(ClientPort.Config::superuser));
     }
 
     /** The protocol and state machine of this cluster. Servers and data folders of another kind are refused. */

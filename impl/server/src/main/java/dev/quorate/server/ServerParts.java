@@ -5,26 +5,30 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.Submission;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.grpc.Methods;
+import dev.quorate.server.members.ClientAddresses;
 import dev.quorate.server.members.Member;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.Participant;
+import dev.quorate.server.members.ReplicaNetwork;
 import dev.quorate.server.members.Roster;
+import dev.quorate.server.net.Addresses;
+import dev.quorate.server.operators.BackupRequests;
+import dev.quorate.server.operators.ClusterView;
+import dev.quorate.server.operators.MemberRequests;
+import dev.quorate.server.operators.OperatorRequests;
 import dev.quorate.server.peers.Peers;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.AppliedState;
+import dev.quorate.server.replica.Bookmarks;
 import dev.quorate.server.replica.ClusterQuota;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Mailbox;
-import dev.quorate.server.replica.NodeNames;
+import dev.quorate.server.replica.ClusterUpgrade;
 import dev.quorate.server.replica.ProtocolAdapter;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.SnapshotStore;
 import dev.quorate.server.replica.StateComparison;
 import dev.quorate.server.replica.Tracer;
 import dev.quorate.server.replica.Turns;
@@ -32,11 +36,16 @@ import dev.quorate.server.service.ClientMachine;
 import dev.quorate.server.service.ForwardingService;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.ServerView;
+import dev.quorate.server.snapshots.SnapshotStore;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
 import dev.quorate.server.storage.FolderIdentity;
 import dev.quorate.server.storage.Recovered;
 import dev.quorate.server.storage.Storage;
+import dev.quorate.server.turns.BackgroundTask;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
+import dev.quorate.server.turns.NodeNames;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.zookeeper.Outcome;
@@ -78,6 +87,8 @@ public final class ServerParts {
     final ReplicaNetwork peers;
     final Membership membership;
     final StateComparison comparison;
+    final Bookmarks bookmarks;
+    private final ClusterUpgrade upgrade;
     final ClientAddresses addresses;
     final Participant participant;
     final MemberRequests members;
@@ -94,7 +105,7 @@ public final class ServerParts {
     public ServerParts(ServerConfig config, Host host) {
         this.config = config;
         this.host = host;
-        quota = new ClusterQuota(config.id(), config.replica().quota(), this::voters, this::servers);
+        quota = new ClusterQuota(config.id(), config.replica().budget().quota(), this::voters);
         storage = open();
 
         mailbox = config.replica().mailbox();
@@ -115,6 +126,17 @@ public final class ServerParts {
                     peers);
             addresses = new ClientAddresses(
                     config.id(), () -> membership.roster().present().keySet(), peers);
+            bookmarks = new Bookmarks(
+                    machine,
+                    storage.bookmark(),
+                    mark -> storage.saveBookmark(mark),
+                    new BackgroundTask<>(host.background(), mailbox::wake));
+            upgrade = new ClusterUpgrade(
+                    () -> replica().status(),
+                    bookmarks::cluster,
+                    membership::unremoved,
+                    membership::connected,
+                    host.random());
             participant = new Participant(membership, mailbox, silent(), this::begin);
         } catch (DiskException | DiskFullException e) {
             storage.close();
@@ -123,7 +145,7 @@ public final class ServerParts {
         members = new MemberRequests(membership, participant, membership::connected);
         BackupRequests backups =
                 new BackupRequests(config.cluster(), service(), host.millis().getAsLong());
-        operators = new OperatorRequests(members, backups, this::standing);
+        operators = new OperatorRequests(members, backups, this::standing, bookmarks::cluster);
     }
 
     private Set<NodeId> voters() {
@@ -131,10 +153,6 @@ public final class ServerParts {
                 .configuration()
                 .map(now -> now.voters().stream().map(NodeNames::server).collect(Collectors.toSet()))
                 .orElseGet(() -> membership.roster().founders());
-    }
-
-    private int servers() {
-        return membership.unremoved().size();
     }
 
     Response.ServerStatus standing() {
@@ -156,7 +174,7 @@ public final class ServerParts {
                 () -> participant.status(),
                 tickMillis,
                 quota,
-                config.replica().memory(),
+                config.replica().budget(),
                 host.random()::nextLong,
                 host.millis());
     }
@@ -267,7 +285,7 @@ public final class ServerParts {
                 SnapshotStore.open(host.disk(), config.data(), host.pace().get()),
                 machine,
                 peers,
-                List.of(membership, comparison, addresses, service()),
+                List.of(membership, comparison, upgrade, bookmarks, addresses, service()),
                 this::writeLog,
                 host.background(),
                 host.pace().get(),
@@ -339,7 +357,13 @@ public final class ServerParts {
 
     ServerView view() {
         return new ClusterView(
-                config, membership, participant, addresses, changes, new Semaphore(ClusterView.MAX_OPERATIONS));
+                config.access(),
+                membership,
+                participant,
+                bookmarks::cluster,
+                addresses,
+                changes,
+                new Semaphore(ClusterView.MAX_OPERATIONS));
     }
 
     static String version() {

@@ -52,6 +52,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.quorate.server.peers..",
+                    "dev.quorate.server.net..",
                     CORE,
                     NULLNESS,
                     "java..",

@@ -7,7 +7,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
 import dev.quorate.server.grpc.CallException;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.ReplicaOptions;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import java.io.IOException;
@@ -200,7 +200,7 @@ class ClusterRaceTest {
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void aClusterBehavesLikeOneMap(String protocol, @TempDir Path folder) throws IOException {
-        try (TestCluster cluster = new TestCluster(3, folder, Replica.Options.DEFAULT, protocol)) {
+        try (TestCluster cluster = new TestCluster(3, folder, ReplicaOptions.DEFAULT, protocol)) {
             withClients(cluster, false, ClusterRaceTest::check);
         }
     }

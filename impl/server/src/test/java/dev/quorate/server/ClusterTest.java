@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.etcd.EtcdClient;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ class ClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void otherProtocolsSurviveAStopOfTheLeader(String protocol, @TempDir Path data) throws IOException {
-        try (TestCluster other = new TestCluster(3, data, Replica.Options.DEFAULT, protocol);
+        try (TestCluster other = new TestCluster(3, data, ReplicaOptions.DEFAULT, protocol);
                 EtcdClient client = other.client()) {
             for (int i = 0; i < 20; i++) {
                 EtcdClient.await(client.put("k" + i % 5, "v" + i));

@@ -1,7 +1,7 @@
 package dev.quorate.server;
 
 import dev.quorate.server.etcd.EtcdPort;
-import dev.quorate.server.peers.Tls;
+import dev.quorate.server.net.Tls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KVGrpc;
@@ -81,7 +81,7 @@ class CutOffServerTest {
 
     private void check(String protocol, boolean leads) throws Exception {
         try (TestCluster cluster =
-                new TestCluster(2, folder.resolve(protocol + leads), Replica.Options.DEFAULT, protocol)) {
+                new TestCluster(2, folder.resolve(protocol + leads), ReplicaOptions.DEFAULT, protocol)) {
             NodeId left = leads ? cluster.leader() : cluster.other(cluster.leader());
             address = "127.0.0.1:"
                     + cluster.server(left).etcdAddress().orElseThrow().getPort();

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Throwables;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
@@ -17,7 +16,8 @@ import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
 import dev.quorate.server.grpc.CallException;
 import dev.quorate.server.members.Membership;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.net.Addresses;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.Member;
 import io.etcd.jetcd.api.MemberAddRequest;
@@ -93,8 +93,9 @@ class MembersTest {
         byte[] forget = Wire.write(new Request.ChangeMember(ONE, Request.MemberStep.FORGET));
         var headers = Map.of(Connector.CLUSTER, "quorate", Connector.FOLDER, Long.toString(askersFolder));
         try (Connector asker = new Connector(headers, Optional.empty())) {
-            return Wire.response(
-                    asker.ask(server.address(), forget, Duration.ofSeconds(60)).join());
+            return Wire.answer(asker.ask(server.address(), forget, Duration.ofSeconds(60))
+                            .join())
+                    .response();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -203,7 +204,7 @@ class MembersTest {
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void otherProtocolsRefuseToAddAndRemove(String protocol) throws IOException {
-        try (TestCluster cluster = new TestCluster(3, folder, Replica.Options.DEFAULT, protocol)) {
+        try (TestCluster cluster = new TestCluster(3, folder, ReplicaOptions.DEFAULT, protocol)) {
             assertEquals(2, cluster.member("remove", "1"));
             assertEquals(0, cluster.member("list"));
         }

@@ -13,8 +13,8 @@ import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.grpc.CallException;
-import dev.quorate.server.replica.Configuration.Role;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.ReplicaOptions;
+import dev.quorate.server.turns.Configuration.Role;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class ReplacedDiskTest {
     private Path folder;
 
     private TestCluster cluster(String protocol) throws IOException {
-        return new TestCluster(3, folder, Replica.Options.DEFAULT, protocol);
+        return new TestCluster(3, folder, ReplicaOptions.DEFAULT, protocol);
     }
 
     @ParameterizedTest
@@ -201,7 +201,7 @@ class ReplacedDiskTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aReplacementNamesTheOneOfFiveThatItWaitsFor(String protocol) throws IOException {
-        try (TestCluster cluster = new TestCluster(5, folder, Replica.Options.DEFAULT, protocol);
+        try (TestCluster cluster = new TestCluster(5, folder, ReplicaOptions.DEFAULT, protocol);
                 EtcdClient client = cluster.client(ONE);
                 AdminClient admin =
                         AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {
@@ -234,7 +234,7 @@ class ReplacedDiskTest {
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void twoOfFiveDisksAreReplacedTogether(String protocol) throws IOException {
-        try (TestCluster cluster = new TestCluster(5, folder, Replica.Options.DEFAULT, protocol);
+        try (TestCluster cluster = new TestCluster(5, folder, ReplicaOptions.DEFAULT, protocol);
                 EtcdClient client = cluster.client(ONE);
                 AdminClient admin =
                         AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {

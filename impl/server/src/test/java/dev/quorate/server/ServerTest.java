@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
@@ -16,6 +15,7 @@ import dev.quorate.server.admin.Wire;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
 import dev.quorate.server.etcd.EtcdPort;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.server.peers.Logs;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.testing.Await;
@@ -155,8 +155,9 @@ class ServerTest {
     }
 
     private static Response ask(Connector client, TestCluster cluster, byte[] request) {
-        return Wire.response(client.ask(cluster.address(ONE), request, Duration.ofSeconds(20))
-                .join());
+        return Wire.answer(client.ask(cluster.address(ONE), request, Duration.ofSeconds(20))
+                        .join())
+                .response();
     }
 
     private static byte[] randomBytes(Random random) {

@@ -1,11 +1,11 @@
 package dev.quorate.server;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.cli.ServerCommands;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdPort;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.net.Addresses;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.testing.Await;
 import dev.quorate.testing.Ports;
@@ -33,25 +33,25 @@ final class TestCluster implements AutoCloseable {
 
     private final Path folder;
     private final String protocol;
-    private final Replica.Options options;
+    private final ReplicaOptions options;
     private final Map<NodeId, Proxy> proxies = new TreeMap<>();
     private final Map<NodeId, Server> servers = new TreeMap<>();
 
     /** Where each server listens for clients. */
     private final Map<NodeId, InetSocketAddress> endpoints = new TreeMap<>();
 
-    TestCluster(int size, Path folder, Replica.Options options) throws IOException {
+    TestCluster(int size, Path folder, ReplicaOptions options) throws IOException {
         this(size, folder, options, "raft");
     }
 
-    TestCluster(int size, Path folder, Replica.Options options, String protocol) throws IOException {
+    TestCluster(int size, Path folder, ReplicaOptions options, String protocol) throws IOException {
         this(folder, options, protocol, size);
         proxies.keySet().forEach(this::start);
         server(new NodeId("1")).found();
         leader();
     }
 
-    private TestCluster(Path folder, Replica.Options options, String protocol, int size) throws IOException {
+    private TestCluster(Path folder, ReplicaOptions options, String protocol, int size) throws IOException {
         this.protocol = protocol;
         this.folder = folder;
         this.options = options;
@@ -62,11 +62,11 @@ final class TestCluster implements AutoCloseable {
 
     /** A cluster whose servers were never started. */
     static TestCluster silent(int size, Path folder, String protocol) throws IOException {
-        return new TestCluster(folder, Replica.Options.DEFAULT, protocol, size);
+        return new TestCluster(folder, ReplicaOptions.DEFAULT, protocol, size);
     }
 
     static TestCluster of(int size, Path folder) throws IOException {
-        return new TestCluster(size, folder, Replica.Options.DEFAULT);
+        return new TestCluster(size, folder, ReplicaOptions.DEFAULT);
     }
 
     void start(NodeId id) {

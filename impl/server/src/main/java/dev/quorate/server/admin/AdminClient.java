@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Response.Cause;
-import dev.quorate.server.peers.Tls;
+import dev.quorate.server.grpc.CallException;
+import dev.quorate.server.net.Addresses;
+import dev.quorate.server.net.Tls;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -14,23 +16,37 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** Sends operators' requests to the servers of a cluster. Thread-safe. */
 public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
     private static final long PAUSE_MILLIS = 20;
 
+    /** After the first server has told the id of its cluster, the others have this long. */
+    private static final long SURVEY_MILLIS = 2_000;
+
     private final List<InetSocketAddress> servers;
     private final Connector connector;
     private final Duration timeout;
+
+    /** The id of the cluster at each address that has answered. */
+    private final Map<String, Long> clusterIds = new ConcurrentSkipListMap<>();
+
+    private final AtomicBoolean hasSurveyed = new AtomicBoolean();
 
     private AdminClient(List<InetSocketAddress> servers, Connector connector, Duration timeout) {
         this.servers = servers;
@@ -160,19 +176,24 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
      * @throws NoAnswerException if no server can answer in time
      */
     private <R extends Response> Answered<R> find(Request request, Class<R> expected) {
+        survey();
         long end = System.nanoTime() + timeout.toNanos();
         Deque<InetSocketAddress> next = new ArrayDeque<>(servers);
         String why = "";
+        boolean mayHaveArrived = false;
         for (long left = timeout.toNanos(); left > 0; left = end - System.nanoTime()) {
             InetSocketAddress server = next.remove();
             next.add(server);
             try {
                 Response response = send(server, request, Duration.ofNanos(Math.min(left, ATTEMPT_TIMEOUT.toNanos())))
                         .join();
+                requireOneCluster();
                 if (expected.isInstance(response)) {
                     return new Answered<>(server, expected.cast(response));
                 } else if (response instanceof Response.Refused refused && refused.cause() == Cause.INVALID) {
-                    throw new IllegalArgumentException(refused.why());
+                    throw mayHaveArrived && request instanceof Request.ChangeMember
+                            ? MemberChanges.partlyDone(refused.why())
+                            : new IllegalArgumentException(refused.why());
                 } else if (response instanceof Response.OtherCode) {
                     throw new IllegalArgumentException(
                             "this code belongs to other data folders, so nothing was founded; see `quorate admin status`");
@@ -190,12 +211,51 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
                             : "it knows no leader; a majority of the servers must run";
                 }
             } catch (CompletionException e) {
+                mayHaveArrived |=
+                        e.getCause() instanceof CallException call && call.outcome() == CallException.Outcome.UNKNOWN;
                 // The last attempt may have had almost no time. An earlier answer says more.
                 why = why.isEmpty() || System.nanoTime() - end < 0 ? reason(e) : why;
             }
             pause(PAUSE_MILLIS);
         }
         throw new NoAnswerException("no answer within " + timeout.toSeconds() + " s; the last server: " + why);
+    }
+
+    /** Asks all servers for their cluster, before the first request that one of them may carry out. */
+    private void survey() {
+        if (!hasSurveyed.getAndSet(true)) {
+            List<CompletableFuture<Response.ServerStatus>> asked =
+                    servers.stream().map(this::status).toList();
+            CompletableFuture<?> all = CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+                    .exceptionally(_ -> null);
+            for (var one : asked) {
+                var _ = one.thenRun(() -> {
+                    var _ = all.completeOnTimeout(null, SURVEY_MILLIS, TimeUnit.MILLISECONDS);
+                });
+            }
+            all.join();
+        }
+        requireOneCluster();
+    }
+
+    /**
+     * Checks the ids in all answers so far.
+     *
+     * @throws IllegalArgumentException if two differ
+     */
+    public void requireOneCluster() {
+        Map<Long, List<String>> byId = new LinkedHashMap<>();
+        clusterIds.forEach((address, id) ->
+                byId.computeIfAbsent(id, _ -> new ArrayList<>()).add(address));
+        if (byId.size() > 1) {
+            throw new IllegalArgumentException("these servers belong to different clusters: "
+                    + byId.entrySet().stream()
+                            .map(cluster -> "cluster %x at %s"
+                                    .formatted(cluster.getKey(), String.join(", ", cluster.getValue())))
+                            .collect(Collectors.joining("; "))
+                    + ". Correct --cluster or QUORATE_CLUSTER");
+        }
+        byId.keySet().forEach(connector::expect);
     }
 
     @Override
@@ -210,7 +270,9 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
     private CompletableFuture<Response> send(InetSocketAddress server, Request request, Duration attemptTimeout) {
         return connector.ask(server, Wire.write(request), attemptTimeout).thenApply(payload -> {
             try {
-                return Wire.response(payload);
+                Wire.Answer answer = Wire.answer(payload);
+                answer.clusterId().ifPresent(id -> clusterIds.put(Addresses.text(server), id));
+                return answer.response();
             } catch (MalformedException e) {
                 throw new CompletionException(new IOException("malformed answer: " + e.getMessage(), e));
             }

@@ -4,16 +4,16 @@ import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.quorate.server.grpc.GrpcClient;
-import dev.quorate.server.peers.Tls;
+import dev.quorate.server.net.Tls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Calls the operators' service of any server, by gRPC on the port for other servers. Thread-safe. */
 public final class Connector implements AutoCloseable {
@@ -22,6 +22,9 @@ public final class Connector implements AutoCloseable {
 
     /** The header with the name of the cluster, so that a wrong address does no harm to another one. */
     public static final String CLUSTER = "quorate-cluster";
+
+    /** The header with the id of the cluster, once the client has learned it. Two clusters may have the same name. */
+    public static final String CLUSTER_ID = "quorate-cluster-id";
 
     /** The header with the name and the password of ZooKeeper's superuser, as {@code USER:PASSWORD}. */
     public static final String SUPERUSER = "quorate-superuser";
@@ -32,7 +35,7 @@ public final class Connector implements AutoCloseable {
     /** The header with which such a server shows that it knows the superuser's hash; see {@link #proof}. */
     public static final String PROOF = "quorate-proof";
 
-    private final Map<String, String> headers = new HashMap<>();
+    private final Map<String, String> headers = new ConcurrentHashMap<>();
     private final GrpcClient grpc;
 
     /**
@@ -53,6 +56,11 @@ public final class Connector implements AutoCloseable {
         return Hashing.hmacSha256(superuser.getBytes(StandardCharsets.UTF_8))
                 .hashString(folder, StandardCharsets.UTF_8)
                 .toString();
+    }
+
+    /** From now on, only the servers of this cluster carry out a request. */
+    void expect(long clusterId) {
+        headers.put(CLUSTER_ID, Long.toHexString(clusterId));
     }
 
     /** A header can contain only ASCII. */

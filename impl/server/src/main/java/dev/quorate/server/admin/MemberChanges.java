@@ -1,12 +1,14 @@
 package dev.quorate.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.admin.Response.MemberStatus;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.Roster;
-import dev.quorate.server.replica.Configuration.Role;
+import dev.quorate.server.turns.Configuration.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +20,8 @@ import java.util.function.Function;
  * continues when it is repeated.
  *
  * <p>The methods return when the change is done. They throw an {@link IllegalArgumentException} if it is not possible, an
- * {@link UnsupportedOperationException} if the protocol cannot do it, and a {@link NoAnswerException} if it takes too
- * long.
+ * {@link UnsupportedOperationException} if the protocol cannot do it, and a {@link NoAnswerException} if it takes too long. The first two say that nothing has changed. So once a step has begun, each
+ * failure is the third.
  */
 public final class MemberChanges {
     private static final long LOOK_MILLIS = 100;
@@ -45,6 +47,7 @@ public final class MemberChanges {
     private final Consumer<String> progress;
     private final Duration limit;
     private final long start = System.nanoTime();
+    private boolean hasBegun;
 
     /**
      * Prepares changes.
@@ -68,7 +71,7 @@ public final class MemberChanges {
         checkChangeable();
         MemberStatus member = find(id);
         if (member.role() != Role.REMOVED && member.condition() == Condition.NEW) {
-            throw new IllegalArgumentException(
+            throw refusal(
                     "server " + id + " is a member that has lost its data; run `quorate admin replace " + id + "`");
         }
         join(id, role);
@@ -81,7 +84,7 @@ public final class MemberChanges {
             if (is(all, id, Role.VOTER)) {
                 return Optional.empty();
             } else if (all.committed() && !(is(all, id, Role.LEARNER) && is(all, id, Condition.CONNECTED))) {
-                throw new IllegalArgumentException("can only promote a learner member which is in sync with leader");
+                throw refusal("can only promote a learner member which is in sync with leader");
             }
             return step(CATCHING_UP, id, MemberStep.VOTE);
         });
@@ -97,8 +100,7 @@ public final class MemberChanges {
             member = find(id);
         }
         if (member.role() == Role.VOTER && member.condition() == Condition.AWAY) {
-            throw new IllegalArgumentException(
-                    "server " + id + " is not connected; start it with an empty data folder first");
+            throw refusal("server " + id + " is not connected; start it with an empty data folder first");
         }
         join(id, Role.VOTER);
     }
@@ -107,10 +109,10 @@ public final class MemberChanges {
     public void remove(NodeId id) {
         checkChangeable();
         if (status(client.members(), id).isEmpty()) {
-            throw new IllegalArgumentException("server " + id + " is no member; it may have been removed already");
+            throw refusal("server " + id + " is no member; it may have been removed already");
         }
         follow(all -> is(all, id, Role.REMOVED) ? Optional.empty() : step(LEAVING, id, MemberStep.LEAVE));
-        client.change(id, MemberStep.FORGET);
+        take(id, MemberStep.FORGET);
         follow(all -> status(all, id)
                 .filter(one -> one.condition() != Condition.NEW)
                 .flatMap(one -> step("telling all servers", id, MemberStep.FORGET)));
@@ -126,9 +128,8 @@ public final class MemberChanges {
 
     private MemberStatus find(NodeId id) {
         return status(client.members(), id)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "server " + id + " is not known to the cluster; start it first, with --id " + id
-                                + ", an empty data folder, and the cluster's servers and itself in --cluster"));
+                .orElseThrow(() -> refusal("server " + id + " is not known to the cluster; start it first, with --id "
+                        + id + ", an empty data folder, and the cluster's servers and itself in --cluster"));
     }
 
     /**
@@ -155,13 +156,13 @@ public final class MemberChanges {
     }
 
     /** Multi-Paxos and Zab must shut out all lost folders first. Only the operator knows whether a disk is just not mounted. */
-    private static void checkNoOtherIsEmpty(Response.Members all, NodeId admitted) {
+    private void checkNoOtherIsEmpty(Response.Members all, NodeId admitted) {
         for (MemberStatus other : all.members()) {
             if (all.fixed()
                     && is(all, admitted, Condition.JOINING)
                     && other.role() == Role.VOTER
                     && other.condition() == Condition.NEW) {
-                throw new IllegalArgumentException(
+                throw refusal(
                         "server %s is accepted, but may wait for server %s, whose folder is empty, too; mount its disk, or run `quorate admin replace %<s`"
                                 .formatted(admitted, other.id()));
             }
@@ -182,7 +183,24 @@ public final class MemberChanges {
     private record Step(String doing, Runnable action) {}
 
     private Optional<Step> step(String doing, NodeId id, MemberStep step) {
-        return Optional.of(new Step(doing, () -> client.change(id, step)));
+        return Optional.of(new Step(doing, () -> take(id, step)));
+    }
+
+    private void take(NodeId id, MemberStep step) {
+        try {
+            client.change(id, step);
+        } catch (IllegalArgumentException e) {
+            throw refusal(requireNonNull(e.getMessage()));
+        }
+        hasBegun = true;
+    }
+
+    private RuntimeException refusal(String why) {
+        return hasBegun ? partlyDone(why) : new IllegalArgumentException(why);
+    }
+
+    static NoAnswerException partlyDone(String why) {
+        return new NoAnswerException(why + ". The change may be partly done; see `quorate admin list`");
     }
 
     /** Asks the leader for the members, and takes the next step, until none is left. */

@@ -1,8 +1,8 @@
 package dev.quorate.server.admin;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.server.turns.Configuration;
 import dev.quorate.server.wire.Utf8;
 import java.util.List;
 import java.util.Optional;

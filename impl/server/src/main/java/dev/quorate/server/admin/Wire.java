@@ -1,9 +1,12 @@
 package dev.quorate.server.admin;
 
 import dev.quorate.server.wire.ByteFormat;
+import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Decoder.MalformedException;
+import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 
 /**
  * Encodes and decodes requests and responses. Decoding throws nothing but {@link MalformedException}, whatever the bytes
@@ -33,6 +36,9 @@ public final class Wire {
                     Response.BackupPiece.class,
                     Response.OtherCode.class);
 
+    /** A response, and the id of the server's cluster if it has one. */
+    public record Answer(Response response, OptionalLong clusterId) {}
+
     private Wire() {}
 
     /** Encodes a request. */
@@ -40,9 +46,12 @@ public final class Wire {
         return REQUESTS.toBytes(request);
     }
 
-    /** Encodes a response. */
-    public static byte[] write(Response response) {
-        return RESPONSES.toBytes(response);
+    /** Encodes an answer. */
+    public static byte[] write(Answer answer) {
+        Encoder out = new Encoder();
+        RESPONSES.write(out, answer.response());
+        answer.clusterId().ifPresent(out::number);
+        return out.toBytes();
     }
 
     /** Decodes a request. */
@@ -50,8 +59,12 @@ public final class Wire {
         return REQUESTS.from(ByteBuffer.wrap(bytes));
     }
 
-    /** Decodes a response. */
-    public static Response response(byte[] bytes) {
-        return RESPONSES.from(ByteBuffer.wrap(bytes));
+    /** Decodes an answer. */
+    public static Answer answer(byte[] bytes) {
+        Decoder in = new Decoder(ByteBuffer.wrap(bytes));
+        Answer answer =
+                new Answer(RESPONSES.read(in), in.hasMore() ? OptionalLong.of(in.number()) : OptionalLong.empty());
+        in.end();
+        return answer;
     }
 }

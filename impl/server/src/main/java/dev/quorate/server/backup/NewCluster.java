@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.members.Roster;
-import dev.quorate.server.replica.Pace;
 import dev.quorate.server.replica.ProtocolAdapter;
-import dev.quorate.server.replica.SnapshotStore;
 import dev.quorate.server.service.Backup;
+import dev.quorate.server.snapshots.Pace;
+import dev.quorate.server.snapshots.SnapshotFile;
+import dev.quorate.server.snapshots.SnapshotStore;
+import dev.quorate.server.storage.ClusterIdentity;
 import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.FileDisk;
 import dev.quorate.server.storage.FolderIdentity;
@@ -16,6 +18,7 @@ import dev.quorate.server.storage.Storage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,13 +38,14 @@ public record NewCluster(String protocol, Map<NodeId, String> addresses) {
     public <S> void create(Path parent, Backup<S> start) throws IOException {
         Disk disk = new FileDisk();
         ClusterKind kind = new ClusterKind(protocol, start.machine());
-        Command snapshot = start.snapshot().header().reference().command();
+        SnapshotFile<S> state = start.snapshot(ClusterIdentity.random(new SecureRandom()));
+        Command snapshot = state.header().reference().command();
         Map<NodeId, Storage> folders = new TreeMap<>();
         try {
             for (NodeId id : addresses.keySet()) {
                 Path data = parent.resolve(id.name());
                 folders.put(id, Storage.open(disk, data, new FolderIdentity(start.cluster(), id.name(), kind.name())));
-                SnapshotStore.open(disk, data, Pace.UNLIMITED).write(start.machine(), start.snapshot());
+                SnapshotStore.open(disk, data, Pace.UNLIMITED).write(start.machine(), state);
                 begin(id, kind.adapter(addresses.keySet()), snapshot, folders.get(id));
             }
             byte[] roster = Roster.founded(

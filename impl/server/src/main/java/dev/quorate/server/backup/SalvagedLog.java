@@ -4,7 +4,7 @@ import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog.Status;
 import dev.quorate.server.replica.ProtocolAdapter;
-import dev.quorate.server.replica.SnapshotReference;
+import dev.quorate.server.snapshots.SnapshotReference;
 import dev.quorate.server.wire.Decoder;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -5,8 +5,8 @@ import dev.quorate.server.admin.MemberChanges;
 import dev.quorate.server.admin.NoAnswerException;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Response.MemberStatus;
-import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.storage.DiskException;
+import dev.quorate.server.turns.Configuration.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -101,6 +101,7 @@ final class AdminCommand {
                 System.out.println(line.text());
                 isLed |= line.leads();
             }
+            client.requireOneCluster();
             if (!isLed) {
                 System.err.println(
                         "no leader: none of these servers says that it leads. Are all servers running, and in --cluster? "

@@ -2,7 +2,7 @@ package dev.quorate.server.cli;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.UsageException;
-import dev.quorate.server.admin.Addresses;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.server.protocols.SupportedProtocols;
 import java.net.InetSocketAddress;
 import java.time.Duration;

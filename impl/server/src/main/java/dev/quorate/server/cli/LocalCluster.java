@@ -4,8 +4,8 @@ import static dev.quorate.server.cli.ServerCommands.say;
 import static java.util.Objects.requireNonNull;
 
 import dev.quorate.server.UsageException;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.net.Addresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;

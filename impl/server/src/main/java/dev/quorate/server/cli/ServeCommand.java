@@ -9,11 +9,13 @@ import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.Tracing;
 import dev.quorate.server.UsageException;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdPort;
+import dev.quorate.server.limits.Budget;
 import dev.quorate.server.members.Roster;
-import dev.quorate.server.peers.Tls;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.net.Addresses;
+import dev.quorate.server.net.Tls;
+import dev.quorate.server.replica.AppliedState;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -52,11 +54,8 @@ import picocli.CommandLine.Spec;
         })
 final class ServeCommand implements Callable<Integer> {
 
-    /** The memory of a server besides its keys and values. */
-    private static final long REST_OF_HEAP = 256 << 20;
-
-    /** A log is compacted at a 24th of a small heap. It can triple before that is done, with the values that it has replaced. */
-    private static final long HEAP_PER_ENTRY = 24 * 256;
+    /** Beside a small state, a log is compacted when it has reached this part of its budget. */
+    private static final long BUDGET_TO_LOG = 4;
 
     @Spec
     private CommandSpec command;
@@ -153,7 +152,7 @@ final class ServeCommand implements Callable<Integer> {
             names = "--quota",
             paramLabel = "SIZE",
             description = "Refuse new keys and values when all take this much memory, such as 500MB."
-                    + " Default: about a third of the heap.")
+                    + " Default: a quarter of the heap.")
     private @Nullable String quota;
 
     /** The launcher passes this size to the JVM. */
@@ -195,6 +194,8 @@ final class ServeCommand implements Callable<Integer> {
     @Option(names = "--until-input-ends", hidden = true)
     private boolean untilInputEnds;
 
+    private final Budget usual = Budget.of(Runtime.getRuntime().maxMemory());
+
     @Override
     public Integer call() throws IOException {
         checkPort("--port", port);
@@ -220,9 +221,9 @@ final class ServeCommand implements Callable<Integer> {
             throw new UsageException("--memory has no effect in an @file; move it to the command line");
         }
         long heap = memory == null ? 0 : ByteSize.parse("--memory", memory);
-        long bytes = quota == null ? defaultQuota() : ByteSize.parse("--quota", quota);
+        Budget budget = quota == null ? usual : usual.withQuota(ByteSize.parse("--quota", quota));
         ClusterInputs.checkProtocol(protocol);
-        return local == null ? serve(bytes) : serveLocally(local, heap);
+        return local == null ? serve(budget) : serveLocally(local, heap);
     }
 
     private Optional<InetSocketAddress> pages() {
@@ -283,35 +284,20 @@ final class ServeCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /**
-     * A server with a state of this size works even while it writes a snapshot or loads one: that takes as much again,
-     * a fifth more for the gaps between long values, and something for the rest.
-     */
-    private static long defaultQuota() {
-        long heap = Runtime.getRuntime().maxMemory();
-        return Math.max(heap / 4, Math.min((heap - REST_OF_HEAP) / 2, heap / 3));
-    }
-
-    /** Messages and the garbage collector need the rest. */
-    private static long memoryForStateAndLog() {
-        long heap = Runtime.getRuntime().maxMemory();
-        return heap - Math.max(heap / 5, REST_OF_HEAP / 2);
-    }
-
-    private int serve(long quotaBytes) {
+    private int serve(Budget budget) {
         if (id == null || cluster == null || data == null || port != null) {
             throw new UsageException("a server needs --id, --cluster and --data, but no --port, for example:"
                     + " --id 1 --cluster 1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103 --data DIR."
                     + " To try out a whole cluster: quorate serve --local 3");
         }
         logs();
-        ServerConfig config = config(quotaBytes);
+        ServerConfig config = config(budget);
         Server server = Server.start(config);
-        if (quotaBytes > defaultQuota()) {
+        if (budget.quota() > usual.quota()) {
             LoggerFactory.getLogger(ServeCommand.class)
                     .warn(
                             "--quota is more than the {} MB that fit into this heap, so writes can exhaust it; raise --memory",
-                            defaultQuota() >> 20);
+                            usual.quota() >> 20);
         }
         QueuedOutput messages = new QueuedOutput(System.err);
         System.setErr(new PrintStream(messages, true, System.err.charset()));
@@ -351,7 +337,7 @@ final class ServeCommand implements Callable<Integer> {
         }
     }
 
-    private ServerConfig config(long quotaBytes) {
+    private ServerConfig config(Budget budget) {
         Map<NodeId, InetSocketAddress> members = ClusterInputs.members(requireNonNull(cluster));
         NodeId self = new NodeId(requireNonNull(id).isEmpty() ? " " : id);
         if (!members.containsKey(self)) {
@@ -379,7 +365,7 @@ final class ServeCommand implements Callable<Integer> {
                 tree,
                 tree.isPresent() ? Optional.empty() : Optional.of(new EtcdPort.Config(clients, files)),
                 pages(),
-                replica().withQuota(quotaBytes).withMemory(memoryForStateAndLog()),
+                replica(budget),
                 trace == null ? Tracing.none() : tracing(trace, members.keySet()));
     }
 
@@ -395,13 +381,14 @@ final class ServeCommand implements Callable<Integer> {
                 .to(file, members);
     }
 
-    private Replica.Options replica() {
-        Replica.Options usual = Replica.Options.DEFAULT;
+    private ReplicaOptions replica(Budget budget) {
+        ReplicaOptions most = ReplicaOptions.DEFAULT;
         int entries = compactEvery != null
                 ? compactEvery
-                : (int) Math.min(usual.compactEvery(), Runtime.getRuntime().maxMemory() / HEAP_PER_ENTRY);
-        int kept = Math.min(usual.kept(), entries / 10);
-        return new Replica.Options(usual.turn(), usual.turnBytes(), usual.waiting(), entries, kept, usual.pieceBytes());
+                : (int) Math.min(most.compactEvery(), budget.log() / BUDGET_TO_LOG / AppliedState.CHARACTERS);
+        int kept = Math.min(most.kept(), entries / 10);
+        return new ReplicaOptions(most.turn(), most.turnBytes(), most.waiting(), entries, kept, most.pieceBytes())
+                .withBudget(budget);
     }
 
     private InetSocketAddress bind(InetSocketAddress own) {

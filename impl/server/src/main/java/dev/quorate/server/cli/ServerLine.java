@@ -1,9 +1,9 @@
 package dev.quorate.server.cli;
 
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.admin.Response.ServerStatus;
 import dev.quorate.server.members.Roster;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;

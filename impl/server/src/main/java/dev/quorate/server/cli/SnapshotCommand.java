@@ -6,11 +6,11 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.UsageException;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.backup.BackupFile;
 import dev.quorate.server.backup.NewCluster;
 import dev.quorate.server.backup.Survivor;
 import dev.quorate.server.backup.Survivor.Salvage;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.server.service.Backup;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;

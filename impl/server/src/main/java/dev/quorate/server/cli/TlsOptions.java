@@ -1,7 +1,7 @@
 package dev.quorate.server.cli;
 
 import dev.quorate.server.UsageException;
-import dev.quorate.server.peers.Tls;
+import dev.quorate.server.net.Tls;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.quorate.server.cli;
 
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.net.Addresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

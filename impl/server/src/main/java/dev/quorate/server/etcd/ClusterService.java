@@ -42,7 +42,9 @@ record ClusterService(FrontEnd frontEnd, ServerView view, boolean isSecure) {
     }
 
     private void list(Call call) {
-        call.reply(MemberListResponse.newBuilder().setHeader(frontEnd.header()).addAllMembers(members()));
+        call.reply(MemberListResponse.newBuilder()
+                .setHeader(frontEnd.header())
+                .addAllMembers(view.membersInLog().stream().map(this::message).toList()));
     }
 
     private List<Member> members() {

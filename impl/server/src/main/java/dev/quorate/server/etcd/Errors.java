@@ -45,10 +45,6 @@ final class Errors {
         return of(Code.UNAVAILABLE, "request timed out, possibly due to previous leader failure");
     }
 
-    static StatusException tooManyRequests() {
-        return of(Code.RESOURCE_EXHAUSTED, "too many requests");
-    }
-
     static StatusException tooManyOperations() {
         return of(Code.INVALID_ARGUMENT, "too many operations in txn request");
     }

@@ -5,7 +5,7 @@ import com.google.protobuf.MessageLite;
 import dev.quorate.server.grpc.CallException;
 import dev.quorate.server.grpc.CallException.Outcome;
 import dev.quorate.server.grpc.GrpcClient;
-import dev.quorate.server.peers.Tls;
+import dev.quorate.server.net.Tls;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Compare.CompareTarget;
 import io.etcd.jetcd.api.DeleteRangeRequest;

@@ -8,7 +8,7 @@ import dev.quorate.server.grpc.GrpcPort;
 import dev.quorate.server.grpc.GrpcServer;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.Page;
-import dev.quorate.server.peers.Tls;
+import dev.quorate.server.net.Tls;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.server.service.ServerView;
@@ -83,7 +83,8 @@ public final class EtcdPort implements AutoCloseable {
         Methods methods = new Methods();
         HealthService health = new HealthService();
         health.addTo(methods);
-        GrpcPort port = new GrpcPort(methods, new GrpcServer(methods, MAX_MESSAGE_BYTES, Optional.empty(), meter));
+        GrpcPort port = new GrpcPort(
+                methods, new GrpcServer(methods, service.budget(), MAX_MESSAGE_BYTES, Optional.empty(), meter));
         ExecutorService helper = Executors.newSingleThreadExecutor(new DefaultThreadFactory("quorate-etcd", true));
         FrontEnd frontEnd =
                 start(methods, service, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);

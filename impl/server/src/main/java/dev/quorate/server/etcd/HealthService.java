@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** gRPC's health check, for the server as a whole. The library's own service would keep requests that no limit counts. */
+/** gRPC's health check, for the server as a whole. */
 final class HealthService {
     private final Set<Call> watching = new LinkedHashSet<>();
     private ServingStatus status = ServingStatus.NOT_SERVING;

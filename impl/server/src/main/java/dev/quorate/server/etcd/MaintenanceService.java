@@ -2,13 +2,11 @@ package dev.quorate.server.etcd;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
-import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.State;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.service.BackupStream;
 import dev.quorate.server.service.ServerView;
 import dev.quorate.summary.Hash;
 import io.etcd.jetcd.api.AlarmMember;
@@ -26,19 +24,17 @@ import io.etcd.jetcd.api.MoveLeaderResponse;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.grpc.Status.Code;
 
 /** etcd's maintenance API: status, alarms, hashes, backups, and the transfer of the leadership. */
 final class MaintenanceService {
-    /** The version of etcd whose API this is. Some clients do without features if it is lower than 3.5.13. */
-    static final String VERSION = "3.5.21";
+    /** The version of etcd whose API this is. kubeadm refuses an earlier one. */
+    static final String VERSION = "3.5.24";
 
     private static final KeyRange ALL = new KeyRange("\0", "\0");
 
     private final FrontEnd frontEnd;
     private final ServerView view;
-    private final Deque<BackupStream> backups = new ArrayDeque<>();
 
     MaintenanceService(FrontEnd frontEnd) {
         this.frontEnd = frontEnd;
@@ -55,7 +51,7 @@ final class MaintenanceService {
                 .addStream(
                         "etcdserverpb.Maintenance/Snapshot",
                         SnapshotRequest.getDefaultInstance(),
-                        call -> new SnapshotStream(frontEnd, call, backups));
+                        call -> new SnapshotStream(frontEnd, call));
     }
 
     private void status(StatusRequest request, Call call) {
@@ -108,13 +104,13 @@ final class MaintenanceService {
         long revision = request.getRevision() > 0 ? request.getRevision() : state.revision();
         frontEnd.aside(call, () -> {
             Hash hash = new Hash(revision);
-            for (KeyValue kv : state.store().keysAt(revision, ALL).values()) {
-                hash.add(kv.key())
-                        .add(kv.value())
-                        .add(kv.modRevision())
-                        .add(kv.version())
-                        .add(kv.lease());
-            }
+            state.store()
+                    .keysAt(revision, ALL)
+                    .forEachOrdered(kv -> hash.add(kv.key())
+                            .add(kv.value())
+                            .add(kv.modRevision())
+                            .add(kv.version())
+                            .add(kv.lease()));
             return HashKVResponse.newBuilder()
                     .setHeader(frontEnd.header(state.revision()))
                     .setHash(Long.hashCode(hash.end()))
@@ -124,7 +120,10 @@ final class MaintenanceService {
     }
 
     private void moveLeader(MoveLeaderRequest request, Call call) {
-        String name = frontEnd.member(request.getTargetID()).name();
+        String name = frontEnd.findMember(request.getTargetID())
+                .filter(member -> !member.isLearner())
+                .orElseThrow(() -> Errors.of(Code.FAILED_PRECONDITION, "bad leader transferee"))
+                .name();
         frontEnd.await(
                 view.transfer(name),
                 call,

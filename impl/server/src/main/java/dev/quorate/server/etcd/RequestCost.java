@@ -5,6 +5,7 @@ import dev.quorate.etcd.Cost;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Store;
+import dev.quorate.server.limits.Budget;
 import io.grpc.Status.Code;
 
 /**
@@ -18,29 +19,18 @@ record RequestCost(long bytes, long comparisons) {
     static final RequestCost NONE = new RequestCost(0, 0);
 
     /** The memory of an operation or a condition, besides its characters. */
-    static final int PART_BYTES = 256;
-
-    /** The quota sees a write only when it is applied. The open writes of one server may add this many bytes meanwhile. */
-    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
+    private static final int PART_BYTES = 256;
 
     private static final int MAX_RANGE_CONDITIONS = 128;
 
-    /** The conditions of a request may look at this many keys. */
+    /** The conditions of a request may look at this many keys. All later writes wait for them, for about 50 ms. */
     private static final long MAX_COMPARISONS = 250_000;
-
-    /** The open requests of a server may have this many. All later writes wait for them, for about a tenth of a second. */
-    private static final long OPEN_COMPARISONS = 2 * MAX_COMPARISONS;
 
     /** A range counts as if it had this many keys more, so that it rarely exceeds its limit if others write to it. */
     private static final long UNSEEN_KEYS = 500;
 
     /** For the same reason, the values that a request keeps count as this much longer. */
     private static final long UNSEEN_BYTES = 32 << 10;
-
-    /** The cost of a request that is not in the log. */
-    static RequestCost inMemory(Request request) {
-        return new RequestCost(memory(request), 0);
-    }
 
     /**
      * The cost of a write. Fails the call if its conditions would take too long.
@@ -49,7 +39,7 @@ record RequestCost(long bytes, long comparisons) {
      */
     static RequestCost inLog(Request request, Store store, int misses) {
         if (!(request instanceof Request.Operation operation)) {
-            return inMemory(request);
+            return new RequestCost(memory(request), 0);
         }
         Cost cost = checkConditions(operation, store);
         long unseen = Cost.keepsValue(operation) ? UNSEEN_BYTES << misses : 0;
@@ -65,13 +55,12 @@ record RequestCost(long bytes, long comparisons) {
                 : request;
     }
 
-    /** Adds a request to the open ones. Fails the call if there is no room for it. */
+    /** Whether another write may join the open ones that have this cost. */
+    boolean leavesRoom(Budget budget) {
+        return bytes < budget.writes() && comparisons < MAX_COMPARISONS;
+    }
+
     RequestCost plus(RequestCost more) {
-        if (more.bytes > MAX_BYTES) {
-            throw RequestChecks.tooLarge();
-        } else if (bytes + more.bytes > MAX_BYTES || comparisons + more.comparisons > OPEN_COMPARISONS) {
-            throw Errors.tooManyRequests();
-        }
         return new RequestCost(bytes + more.bytes, comparisons + more.comparisons);
     }
 
@@ -79,7 +68,8 @@ record RequestCost(long bytes, long comparisons) {
         return new RequestCost(bytes - ended.bytes, comparisons - ended.comparisons);
     }
 
-    private static long memory(Request request) {
+    /** The memory of a request while it waits. */
+    static long memory(Request request) {
         return switch (request) {
             case Request.Put put ->
                 (long) PART_BYTES + put.key().length() + put.value().length();

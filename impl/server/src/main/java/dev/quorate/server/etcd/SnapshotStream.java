@@ -11,7 +11,6 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.grpc.Status.Code;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,19 +20,15 @@ final class SnapshotStream implements Receiver<SnapshotRequest> {
     private final FrontEnd frontEnd;
     private final Call call;
 
-    /** The backups of all calls, the oldest first. */
-    private final Deque<BackupStream> running;
-
     private Optional<BackupStream> backup = Optional.empty();
     private ResponseHeader header = ResponseHeader.getDefaultInstance();
     private boolean isAsked;
     private boolean isFetching;
     private boolean isClosed;
 
-    SnapshotStream(FrontEnd frontEnd, Call call, Deque<BackupStream> running) {
+    SnapshotStream(FrontEnd frontEnd, Call call) {
         this.frontEnd = frontEnd;
         this.call = call;
-        this.running = running;
     }
 
     @Override
@@ -51,12 +46,10 @@ final class SnapshotStream implements Receiver<SnapshotRequest> {
     private void begin(State state) {
         if (isClosed) {
             return;
-        } else if (running.size() >= BackupStream.MAX_AT_ONCE) {
-            running.remove().close();
         }
         header = frontEnd.header(state.revision());
         backup = Optional.of(frontEnd.backUp(state));
-        running.add(backup.get());
+
         ready();
     }
 
@@ -85,7 +78,7 @@ final class SnapshotStream implements Receiver<SnapshotRequest> {
     @Override
     public void closed() {
         isClosed = true;
-        backup.ifPresent(running::remove);
+
         backup.ifPresent(BackupStream::close);
     }
 }

@@ -6,14 +6,14 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
 import dev.quorate.server.peers.Transport;
-import dev.quorate.server.replica.BackgroundTask;
-import dev.quorate.server.replica.Configuration;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Mailbox;
-import dev.quorate.server.replica.NodeNames;
-import dev.quorate.server.replica.Service;
 import dev.quorate.server.replica.Turns;
 import dev.quorate.server.storage.DiskFullException;
+import dev.quorate.server.turns.BackgroundTask;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
+import dev.quorate.server.turns.NodeNames;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -62,13 +62,14 @@ public final class Membership implements Service, Transport.Handler {
     private final BackgroundTask<Runnable> saving;
 
     private final Mailbox<Input> mailbox;
-    private Optional<Turns> replica = Optional.empty();
+    private volatile Optional<Turns> replica = Optional.empty();
 
     private volatile Roster roster;
 
     /** What members have told this server, whether or not it could save that. A sick disk must delay no removal. */
     private volatile Roster told;
 
+    private final Set<NodeId> tellers = ConcurrentHashMap.newKeySet();
     private final Set<Long> earlierFolders = ConcurrentHashMap.newKeySet();
 
     private volatile boolean joined;
@@ -206,6 +207,26 @@ public final class Membership implements Service, Transport.Handler {
                 .filter(Member::isRemoved);
     }
 
+    /** Whether this process has the word of a majority, one of which knows each finished removal. Any thread may ask. */
+    public boolean hasHeardMajority() {
+        Set<NodeId> voters = replica.flatMap(Turns::configuration)
+                .map(now -> now.voters().stream().map(NodeNames::server).collect(Collectors.toSet()))
+                .orElseGet(roster::founders);
+        return 2
+                        * Sets.filter(voters, id -> id.equals(self) || tellers.contains(id))
+                                .size()
+                > voters.size();
+    }
+
+    /** The address of a server, also if this one could not save it; empty if it knows none. Any thread may ask. */
+    public String address(NodeId id) {
+        return Stream.of(roster, told)
+                .flatMap(known -> known.member(id).stream())
+                .reduce(Member::newer)
+                .map(Member::address)
+                .orElse("");
+    }
+
     /** All servers that are or were members, as far as this one has heard. Any thread may ask. */
     public Set<NodeId> heardOf() {
         return Sets.union(roster.members().keySet(), told.members().keySet());
@@ -290,6 +311,7 @@ public final class Membership implements Service, Transport.Handler {
     private synchronized void note(Notice notice) {
         if (notice.hasJoined() && isOfKnownFolder(notice)) {
             told = told.merge(notice.roster()).with(self, roster.entry(self));
+            tellers.add(notice.from());
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.server.members;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.Service;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
 

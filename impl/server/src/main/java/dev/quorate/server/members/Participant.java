@@ -1,13 +1,13 @@
 package dev.quorate.server.members;
 
-import dev.quorate.server.replica.Configuration;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.Reply;
-import dev.quorate.server.replica.Service;
 import dev.quorate.server.replica.Turns;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
+import dev.quorate.server.turns.Reply;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import java.util.ArrayDeque;

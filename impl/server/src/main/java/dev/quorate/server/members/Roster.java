@@ -7,7 +7,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.NodeNames;
+import dev.quorate.server.turns.NodeNames;
 import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.RecordFormats;
 import dev.quorate.server.wire.Utf8;

@@ -1,10 +1,10 @@
 package dev.quorate.server.members;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.turns.Network;
 
 /** The connections with other servers. */
-public interface ServerConnections extends Replica.Network {
+public interface ServerConnections extends Network {
     /** Connects to a member, or uses another address for it from now on. */
     void connect(NodeId member, String address);
 

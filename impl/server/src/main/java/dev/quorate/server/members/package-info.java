@@ -56,7 +56,7 @@
  * an answer counts only if its sender knows the folders from which all other answers come, and so has shut out the earlier
  * ones. These are the crash vectors of E. Michael et al., "Recovering Shared Objects Without Stable Storage" (DISC 2017).
  *
- * <p>With Raft, a new folder is a new node, with {@linkplain dev.quorate.server.replica.NodeNames a name of its own}. The
+ * <p>With Raft, a new folder is a new node, with {@linkplain dev.quorate.server.turns.NodeNames a name of its own}. The
  * leader removes the old node, and adds the new one as a learner. Raft is safe without the wait for all servers. But a
  * server that had not heard of the new folder would refuse it, even if the two were the only majority.
  *

@@ -1,6 +1,10 @@
 package dev.quorate.server.peers;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.net.ConnectionErrors;
+import dev.quorate.server.net.NettyChannels;
+import dev.quorate.server.net.Printable;
+import dev.quorate.server.net.ProtocolDetection;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -112,7 +116,9 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
         peer = "node " + hello.from() + " at " + address;
         transport.log.info("peer came", "accepted a connection from " + peer);
         int frameBytes = here.limits().peerFrameBytes();
-        NettyChannels.send(context, new Welcome(here.self(), frameBytes, transport.handler.introduction()).frame());
+        new Welcome(here.self(), frameBytes, transport.handler.introduction())
+                .frame()
+                .send(context);
         decoder.limit(frameBytes);
         heartbeat.start();
     }
@@ -140,7 +146,7 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
         if (cause instanceof RefusedException refused) {
             Refusal refusal = refused.refusal();
             transport.log.warn(refusal.reason().name(), "refused a connection from " + address + ": " + refusal.text());
-            NettyChannels.send(context, refusal.frame());
+            refusal.frame().send(context);
             NettyChannels.later(context.executor(), () -> NettyChannels.close(context), LINGER_NANOS);
         } else {
             String why = ConnectionErrors.of(cause, transport.tls);
@@ -154,7 +160,7 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
         reason = ConnectionErrors.of(cause);
         if (cause instanceof RefusedException refused) {
             // The other side may find the connection closed first.
-            NettyChannels.send(context, refused.refusal().frame());
+            refused.refusal().frame().send(context);
         } else if (ConnectionErrors.isFault(cause)) {
             transport.log.error("fault", "unexpected exception while handling a payload from " + peer, cause);
         }

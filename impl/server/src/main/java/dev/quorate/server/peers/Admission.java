@@ -1,12 +1,16 @@
 package dev.quorate.server.peers;
 
-import static dev.quorate.server.peers.Printable.name;
+import static dev.quorate.server.net.Printable.name;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.net.CertificateIdentity;
+import dev.quorate.server.net.Printable;
+import dev.quorate.server.net.TlsContext;
 import dev.quorate.server.peers.Refusal.Reason;
 import io.netty.channel.Channel;
 import java.util.Collection;
 import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
  * Decides which connections are accepted, by their {@link Hello} and their certificate. {@link Transport.Handler}
@@ -45,7 +49,12 @@ final class Admission {
 
     /** With TLS, the certificate at the other end must belong to the node. */
     static void checkCertificate(Channel channel, NodeId node) throws RefusedException {
-        Optional<CertificateIdentity> identity = TlsContext.identity(channel);
+        Optional<CertificateIdentity> identity;
+        try {
+            identity = TlsContext.identity(channel);
+        } catch (SSLPeerUnverifiedException e) {
+            throw new RefusedException(Reason.CERTIFICATE, "the other side has no certificate");
+        }
         if (identity.isPresent() && !identity.get().isNode(node)) {
             throw new RefusedException(
                     Reason.CERTIFICATE, "node " + name(node.name()) + " has the wrong certificate: " + identity.get());

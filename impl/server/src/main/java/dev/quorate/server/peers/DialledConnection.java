@@ -1,5 +1,7 @@
 package dev.quorate.server.peers;
 
+import dev.quorate.server.net.ConnectionErrors;
+import dev.quorate.server.net.NettyChannels;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -40,7 +42,7 @@ final class DialledConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         if (transport.tls.isEmpty()) {
-            NettyChannels.send(context, hello.frame());
+            hello.frame().send(context);
         }
     }
 
@@ -49,7 +51,7 @@ final class DialledConnection extends ChannelInboundHandlerAdapter {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
             if (handshake.isSuccess()) {
                 Admission.checkCertificate(context.channel(), link.peer);
-                NettyChannels.send(context, hello.frame());
+                hello.frame().send(context);
             } else {
                 exceptionCaught(context, handshake.cause());
             }

@@ -3,6 +3,7 @@ package dev.quorate.server.peers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelOutboundInvoker;
 import java.nio.ByteBuffer;
 
 /** One frame. On the wire it consists of the length of the rest (4 bytes), the type (1) and the payload. */
@@ -37,5 +38,9 @@ record Frame(FrameType type, byte[] payload) {
         ByteBuf bytes = Unpooled.buffer(HEADER_BYTES + payload.length);
         writeHeader(bytes, type, payload.length);
         return bytes.writeBytes(payload);
+    }
+
+    void send(ChannelOutboundInvoker channel) {
+        var _ = channel.writeAndFlush(encode());
     }
 }

@@ -74,7 +74,7 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
                     "nothing received for " + limits.silence().toMillis() + " ms, not even a heartbeat"));
         } else if (context.channel().isWritable()) {
             // A writable channel has no half-written frame; see Outbox.drain.
-            NettyChannels.send(context, new Frame(FrameType.PING, Frame.EMPTY));
+            new Frame(FrameType.PING, Frame.EMPTY).send(context);
         }
     }
 }

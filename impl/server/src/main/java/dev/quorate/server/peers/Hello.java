@@ -25,7 +25,7 @@ record Hello(
     /** "QRTE". */
     static final int MAGIC = 0x51525445;
 
-    /** The version of everything on the wire. Increase it with each change. */
+    /** Servers with different ones refuse each other. So a new message waits for the version of the cluster instead. */
     static final int VERSION = 14;
 
     /** Maximum length of a name, in bytes of UTF-8. Five names fit into a frame of the handshake. */

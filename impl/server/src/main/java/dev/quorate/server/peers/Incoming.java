@@ -3,6 +3,8 @@ package dev.quorate.server.peers;
 import static java.util.Objects.requireNonNull;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.net.NettyChannels;
+import dev.quorate.server.net.Printable;
 import io.netty.channel.Channel;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.quorate.server.peers;
 
+import dev.quorate.server.net.NettyChannels;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;

@@ -1,6 +1,9 @@
 package dev.quorate.server.peers;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.net.ConnectionErrors;
+import dev.quorate.server.net.NettyChannels;
+import dev.quorate.server.net.Printable;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;

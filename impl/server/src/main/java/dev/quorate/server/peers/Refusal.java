@@ -1,5 +1,6 @@
 package dev.quorate.server.peers;
 
+import dev.quorate.server.net.Printable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;

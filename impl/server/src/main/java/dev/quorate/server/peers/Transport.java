@@ -1,6 +1,12 @@
 package dev.quorate.server.peers;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.net.NettyChannels;
+import dev.quorate.server.net.Port;
+import dev.quorate.server.net.ProtocolDetection;
+import dev.quorate.server.net.RateLimitedLog;
+import dev.quorate.server.net.Tls;
+import dev.quorate.server.net.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.quorate.server.peers;
 
+import dev.quorate.server.net.Port;
 import java.time.Duration;
 
 /**
@@ -31,5 +32,10 @@ public record TransportLimits(
     /** A copy with another frame size. */
     public TransportLimits withFrames(int peerBytes) {
         return new TransportLimits(peerBytes, peerQueueBytes, handshakes, handshake, heartbeat, silence);
+    }
+
+    /** A copy with another length of the queues. */
+    public TransportLimits withQueues(long bytes) {
+        return new TransportLimits(peerFrameBytes, bytes, handshakes, handshake, heartbeat, silence);
     }
 }

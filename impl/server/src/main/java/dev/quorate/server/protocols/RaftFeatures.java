@@ -6,8 +6,8 @@ import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Log;
 import dev.quorate.raft.complete.Message.AppendEntriesReply;
 import dev.quorate.raft.complete.Node;
-import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.OperatorFeatures;
+import dev.quorate.server.turns.Configuration;
 import java.util.Optional;
 
 /** Raft can transfer its leadership and change its members, and notices a follower that has lost entries. */

@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import java.util.Map;
 import java.util.Set;
@@ -18,18 +19,18 @@ final class CatchUps implements Service {
     private static final int NEAR = 10;
 
     private final AppliedState<?, ?> machine;
-    private final Map<NodeId, Report> behind = new TreeMap<>();
+    private final Map<NodeId, Progress> behind = new TreeMap<>();
     private long now;
 
     /** How far the other replica and this one had applied the log at some time. */
-    private record Report(long theirs, long own, long at) {}
+    private record Progress(long theirs, long own, long at) {}
 
     CatchUps(AppliedState<?, ?> machine) {
         this.machine = machine;
     }
 
     void fetching(Set<NodeId> others) {
-        others.forEach(other -> behind.put(other, new Report(0, machine.applied(), now)));
+        others.forEach(other -> behind.put(other, new Progress(0, machine.applied(), now)));
     }
 
     /** Whether one of them may still need the entry at this index. */
@@ -44,11 +45,11 @@ final class CatchUps implements Service {
 
     @Override
     public void receive(NodeId from, Decoder message) {
-        long theirs = message.counter();
+        long theirs = Report.read(message).index();
         long own = machine.applied();
-        Report last = behind.remove(from);
+        Progress last = behind.remove(from);
         if (last != null && own - theirs > (own - last.own()) / NEAR) {
-            behind.put(from, new Report(theirs, own, now));
+            behind.put(from, new Progress(theirs, own, now));
         }
     }
 

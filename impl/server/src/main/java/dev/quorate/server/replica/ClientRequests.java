@@ -2,6 +2,9 @@ package dev.quorate.server.replica;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.NodeNames;
+import dev.quorate.server.turns.Reply;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -20,8 +23,8 @@ public final class ClientRequests<S, E> {
     private final ProtocolAdapter<S, E, ?> adapter;
     private final ProtocolDriver<S, E, ?> driver;
     private final AppliedState<?, ?> machine;
-    private final Compaction compaction;
-    private final Replica.Options options;
+    private final Snapshotting<S, E, ?> snapshots;
+    private final ReplicaOptions options;
     private final PendingCommands commands;
     private final Readers<S, E> readers;
     private final Quota quota;
@@ -40,17 +43,18 @@ public final class ClientRequests<S, E> {
             ProtocolAdapter<S, E, ?> adapter,
             ProtocolDriver<S, E, ?> driver,
             AppliedState<?, ?> machine,
-            Compaction compaction,
-            Replica.Options options) {
+            Snapshotting<S, E, ?> snapshots,
+            ReplicaOptions options) {
+
         this.self = self;
         this.adapter = adapter;
         this.driver = driver;
         this.machine = machine;
-        this.compaction = compaction;
+        this.snapshots = snapshots;
         this.options = options;
         commands = new PendingCommands(MAX_LOGGED, (long) LOGGED_TURNS * options.turnBytes());
         readers = new Readers<>(adapter.log(), options.waiting());
-        quota = new Quota(self, options.quota());
+        quota = new Quota(self, options.budget().quota());
         announcements = new Announcements(driver);
     }
 
@@ -83,7 +87,7 @@ public final class ClientRequests<S, E> {
             if (!ignored) {
                 announcements.proposed();
                 servesClient |= !commands.hurries();
-                compaction.admitted(commands.next());
+                snapshots.compaction.admitted(commands.next());
                 commands.logged();
             }
             // A large command must wait for this turn's commands anyway. Small ones can use the slots that it cannot.
@@ -116,7 +120,8 @@ public final class ClientRequests<S, E> {
                 && leads()
                 && driver.status().term() == leaderTerm
                 && adapter.log().hasRoom(driver.state(), commands.next())
-                && compaction.admits();
+                && snapshots.compaction.admits()
+                && !snapshots.awaitsRoom();
     }
 
     void transfer(Input.Transfer transfer) {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -16,29 +15,21 @@ import java.util.function.Supplier;
  * smallest. One server with a wrong option would stop all writes.
  */
 public final class ClusterQuota {
-    /** Even a tiny quota leaves room for a multi with 20,000 parts. */
-    private static final long MIN_SHARE = 16 << 20;
-
-    /** A smaller cluster does not give its servers larger shares. */
-    private static final int MIN_SHARES = 3;
 
     private final long own;
     private final Supplier<Set<NodeId>> voters;
-    private final IntSupplier servers;
+
     private final Map<NodeId, Long> known = new TreeMap<>();
     private volatile long bytes;
     private volatile long forWrites;
-    private volatile int shares = MIN_SHARES;
+
     private long ofMajority;
     private long rounds;
 
-    /**
-     * @param own this server's limit for the state, in bytes
-     * @param servers how many take writes from clients. Learners do, too
-     */
-    public ClusterQuota(NodeId self, long own, Supplier<Set<NodeId>> voters, IntSupplier servers) {
+    /** @param own this server's limit for the state, in bytes */
+    public ClusterQuota(NodeId self, long own, Supplier<Set<NodeId>> voters) {
         this.voters = voters;
-        this.servers = servers;
+
         this.own = own;
         bytes = own;
         forWrites = own;
@@ -53,14 +44,6 @@ public final class ClusterQuota {
     /** The quota for new data. It heeds a smaller server at once, because seconds are enough to fill its heap. Any thread may ask. */
     public long forWrites() {
         return forWrites;
-    }
-
-    /**
-     * Whether this server's open writes may add this many bytes to the state. The quota sees a write only when it is applied, and
-     * each other server may have as many. Together, they may exceed it by five eighths. Any thread may ask.
-     */
-    public boolean hasRoom(long growth) {
-        return growth <= Math.max(MIN_SHARE, forWrites / 8 * 5 / shares);
     }
 
     /** The quota by which history is forgotten, which cannot be undone. Any thread may ask. */
@@ -90,7 +73,7 @@ public final class ClusterQuota {
                 .reduce(Math::min)
                 .orElse(own);
         forWrites = Math.min(own, ofKnown);
-        shares = Math.max(MIN_SHARES, servers.getAsInt());
+
         if (rounds > 2 || known.keySet().containsAll(all)) {
             ofMajority = ofKnown;
             bytes = forWrites;

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Quorum;
 import dev.quorate.core.Sets;
+import dev.quorate.server.turns.Network;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
 import java.util.HashMap;
@@ -66,7 +68,7 @@ final class Complaints implements Service {
 
     private final NodeId self;
     private final Supplier<Set<NodeId>> voters;
-    private final Replica.Network network;
+    private final Network network;
     private final Encoder encoder = new Encoder();
     private final Map<NodeId, Ally> allies = new HashMap<>();
 
@@ -98,7 +100,7 @@ final class Complaints implements Service {
     private long sinceLastInterruption;
     private long repeatAt;
 
-    Complaints(NodeId self, Supplier<Set<NodeId>> voters, Replica.Network network) {
+    Complaints(NodeId self, Supplier<Set<NodeId>> voters, Network network) {
         this.self = self;
         this.voters = voters;
         this.network = network;

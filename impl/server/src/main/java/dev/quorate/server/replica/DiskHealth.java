@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.snapshots.SnapshotStore;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,7 @@ public final class DiskHealth {
         this.disk = disk;
         this.resumed = resumed;
         log = new HangDetector(disk::finished);
-        checkpoints = new HangDetector(disk::checkpointRecords);
+        checkpoints = new HangDetector(disk::checkpointBytes);
         ownSnapshots = new HangDetector(snapshots::streamed);
         pieceReads = new HangDetector(snapshots::pieces);
     }

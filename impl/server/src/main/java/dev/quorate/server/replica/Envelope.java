@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
 import java.util.HashMap;

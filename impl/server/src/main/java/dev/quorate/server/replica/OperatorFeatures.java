@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.turns.Configuration;
 import java.util.Optional;
 
 /**

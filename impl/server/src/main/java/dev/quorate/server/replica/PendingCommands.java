@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.Command;
+import dev.quorate.server.turns.Input;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

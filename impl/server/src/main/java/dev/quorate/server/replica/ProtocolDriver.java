@@ -5,6 +5,9 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.ReplicatedLog.Status;
 import dev.quorate.core.Step;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Network;
+import dev.quorate.server.turns.NodeNames;
 import dev.quorate.server.wire.Encoder;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -38,7 +41,7 @@ public final class ProtocolDriver<S, E, M> {
     private final ProtocolAdapter<S, E, M> adapter;
     private final Protocol<S, E, M> protocol;
     private final Persistence<S, E, M> disk;
-    private final Replica.Network network;
+    private final Network network;
     private final Tracer<S, E, M> tracer;
     private final Alarms alarms;
     private final Deque<Held<S, M>> held = new ArrayDeque<>();
@@ -59,7 +62,7 @@ public final class ProtocolDriver<S, E, M> {
             ProtocolAdapter<S, E, M> adapter,
             long headStart,
             Persistence<S, E, M> disk,
-            Replica.Network network,
+            Network network,
             Tracer<S, E, M> tracer,
             RandomGenerator random) {
         this.self = self;

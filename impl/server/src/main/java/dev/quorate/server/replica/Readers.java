@@ -4,6 +4,7 @@ import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.LinearizableReads.Fate;
 import dev.quorate.core.LinearizableReads.Ticket;
 import dev.quorate.core.NodeId;
+import dev.quorate.server.turns.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,6 +2,7 @@ package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog.Status;
+import dev.quorate.server.turns.NodeNames;
 import dev.quorate.server.wire.Utf8;
 import java.util.List;
 import java.util.Optional;

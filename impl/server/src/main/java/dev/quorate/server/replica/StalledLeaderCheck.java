@@ -4,6 +4,8 @@ import dev.quorate.core.LinearizableReads.Rounds;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Quorum;
 import dev.quorate.core.Sets;
+import dev.quorate.server.turns.Network;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
 import java.util.List;
@@ -48,7 +50,7 @@ public final class StalledLeaderCheck implements Service {
 
     private final NodeId self;
     private final Supplier<Set<NodeId>> voters;
-    private final Replica.Network network;
+    private final Network network;
     private final Encoder encoder = new Encoder();
     private long now;
 
@@ -73,7 +75,7 @@ public final class StalledLeaderCheck implements Service {
     private final Set<NodeId> ready = new TreeSet<>();
 
     /** @param voters the servers that vote */
-    StalledLeaderCheck(NodeId self, Supplier<Set<NodeId>> voters, Replica.Network network) {
+    StalledLeaderCheck(NodeId self, Supplier<Set<NodeId>> voters, Network network) {
         this.self = self;
         this.voters = voters;
         this.network = network;

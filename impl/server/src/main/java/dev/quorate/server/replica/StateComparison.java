@@ -1,8 +1,10 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.storage.ClusterIdentity;
+import dev.quorate.server.turns.Network;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
-import dev.quorate.server.wire.Encoder;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * and pass it on in snapshots. The others can continue without it. If no majority agrees, nobody knows who is right. Then
  * all servers continue, and it is up to the operator.
  *
- * <p>The messages also carry each server's quota.
+ * <p>The {@link Report reports} also carry each server's quota and version.
  */
 public final class StateComparison implements Service {
     private static final Logger LOG = LoggerFactory.getLogger(StateComparison.class);
@@ -35,11 +37,10 @@ public final class StateComparison implements Service {
     private final Supplier<List<NodeId>> listening;
     private final AppliedState<?, ?> machine;
     private final ClusterQuota quota;
-    private final Replica.Network network;
-    private final Encoder encoder = new Encoder();
+    private final Network network;
 
     /** The states of others at indexes that this server has not reached. */
-    private final Map<NodeId, Reached> ahead = new TreeMap<>();
+    private final Map<NodeId, Report> ahead = new TreeMap<>();
 
     private final Map<NodeId, Difference> differences = new TreeMap<>();
     private volatile int differing;
@@ -48,8 +49,6 @@ public final class StateComparison implements Service {
     /** The servers that could hear this one in the last turn. One that is new must learn the quota before it takes writes. */
     private List<NodeId> told = List.of();
 
-    private record Reached(long index, long digest) {}
-
     /**
      * A server in another state.
      *
@@ -57,15 +56,6 @@ public final class StateComparison implements Service {
      *     this number is the same at each index, and two servers that agree with each other have the same number here
      */
     private record Difference(long index, long own, long theirs, long by) {}
-
-    /** This server is in another state than a majority. It must not continue. */
-    public static final class WrongStateException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        WrongStateException(String message) {
-            super(message);
-        }
-    }
 
     /**
      * Creates a comparison with the other servers.
@@ -79,7 +69,7 @@ public final class StateComparison implements Service {
             Supplier<List<NodeId>> listening,
             AppliedState<?, ?> machine,
             ClusterQuota quota,
-            Replica.Network network) {
+            Network network) {
         this.self = self;
         this.members = members;
         this.listening = listening;
@@ -95,10 +85,8 @@ public final class StateComparison implements Service {
 
     @Override
     public void receive(NodeId from, Decoder message) {
-        Reached reached = new Reached(message.counter(), message.number());
-        if (message.hasMore()) {
-            quota.heard(from, message.number());
-        }
+        Report reached = Report.read(message);
+        quota.heard(from, reached.quota());
         if (reached.index() > machine.applied()) {
             ahead.put(from, reached);
         } else {
@@ -108,8 +96,8 @@ public final class StateComparison implements Service {
 
     @Override
     public long turn(long now) {
-        for (Iterator<Map.Entry<NodeId, Reached>> all = ahead.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<NodeId, Reached> one = Map.Entry.copyOf(all.next());
+        for (Iterator<Map.Entry<NodeId, Report>> all = ahead.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<NodeId, Report> one = Map.Entry.copyOf(all.next());
             if (one.getValue().index() <= machine.applied()) {
                 all.remove();
                 compare(one.getKey(), one.getValue());
@@ -122,7 +110,7 @@ public final class StateComparison implements Service {
             differences.keySet().retainAll(members.get());
             differing = differences.size();
             members.get().stream().filter(to -> !to.equals(self)).forEach(this::tell);
-        } else if (quota.own() < Long.MAX_VALUE && !present.equals(told)) {
+        } else if (!present.equals(told)) {
             present.stream().filter(to -> !told.contains(to)).forEach(this::tell);
         }
         told = present;
@@ -132,15 +120,11 @@ public final class StateComparison implements Service {
     private void tell(NodeId to) {
         network.send(
                 to,
-                Kind.DIGESTS
-                        .begin(encoder)
-                        .number(machine.applied())
-                        .number(machine.summary().digest())
-                        .number(quota.own())
+                new Report(machine.applied(), machine.summary().digest(), quota.own(), ClusterIdentity.NEWEST_VERSION)
                         .toBytes());
     }
 
-    private void compare(NodeId peer, Reached theirs) {
+    private void compare(NodeId peer, Report theirs) {
         OptionalLong own = machine.digestAt(theirs.index());
         if (own.isEmpty()) {
             return;
@@ -167,9 +151,10 @@ public final class StateComparison implements Service {
                 .map(one -> one.getKey().name())
                 .toList();
         if (2 * agreeing.size() > members.get().size()) {
-            throw new WrongStateException("its state is wrong: at log index " + difference.index() + " its digest is "
-                    + hex(difference.own()) + ", but the servers " + String.join(", ", agreeing)
-                    + " agree on another state. Start it again; if this happens again, replace the server");
+            throw new CannotContinueException(
+                    "its state is wrong: at log index " + difference.index() + " its digest is "
+                            + hex(difference.own()) + ", but the servers " + String.join(", ", agreeing)
+                            + " agree on another state. Start it again; if this happens again, replace the server");
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.quorate.server.replica;
 
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
 import java.util.Optional;
 
 /** Work that is done in turns by one thread: that of a {@link Replica}, or of a server that is about to have one. */

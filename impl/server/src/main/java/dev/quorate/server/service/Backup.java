@@ -4,7 +4,8 @@ import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingOutputStream;
 import com.google.common.io.CountingOutputStream;
-import dev.quorate.server.replica.SnapshotFile;
+import dev.quorate.server.snapshots.SnapshotFile;
+import dev.quorate.server.storage.ClusterIdentity;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -55,8 +56,12 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
     }
 
     /** The state as a snapshot to which no commands have led. */
-    public SnapshotFile<S> snapshot() {
-        return new SnapshotFile<>(new SnapshotFile.Header(0, machine.summary(state)), state);
+    public SnapshotFile<S> snapshot(ClusterIdentity identity) {
+        return new SnapshotFile<>(new SnapshotFile.Header(0, machine.summary(state), identity), state);
+    }
+
+    long bytes() {
+        return machine.summary(state).bytes();
     }
 
     /** Writes the file, without the need to have it in memory. */
@@ -70,7 +75,7 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
             out.writeLong(System.currentTimeMillis());
             out.writeUTF(cluster);
             out.writeUTF(machine.name());
-            snapshot().write(machine, Channels.newChannel(out));
+            snapshot(ClusterIdentity.NONE).write(machine, Channels.newChannel(out));
         }
         hashed.write(new byte[Math.floorMod(-counted.getCount(), BLOCK)]);
         file.write(hashed.hash().asBytes());

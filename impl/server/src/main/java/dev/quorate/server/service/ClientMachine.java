@@ -5,6 +5,7 @@ import dev.quorate.forwarding.Decision;
 import dev.quorate.forwarding.Forwarding;
 import dev.quorate.forwarding.View;
 import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
+import dev.quorate.server.replica.ClusterUpgrade;
 import dev.quorate.server.replica.Machine;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import dev.quorate.silence.SilentSessions;
@@ -27,7 +28,6 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
     String name();
 
     /** The revision or zxid of a state. */
-    @Override
     long revision(S state);
 
     /** What a state contains, for people. */
@@ -85,9 +85,9 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
      */
     Chores<C, S> chores(LongSupplier quota);
 
-    /** Reads a command. The no-op of Multi-Paxos is read as {@link #nothing}. */
+    /** Reads a command. The no-op of Multi-Paxos and the version of the cluster are read as {@link #nothing}. */
     private C decode(Command command) {
-        return command.equals(MultiPaxosComplete.NO_OP)
+        return command.equals(MultiPaxosComplete.NO_OP) || command.name().charAt(0) == ClusterUpgrade.MARK
                 ? nothing()
                 : commands().read(command).orElseThrow(() -> new MalformedException("its kind is unknown"));
     }

@@ -6,8 +6,8 @@ import dev.quorate.forwarding.Message;
 import dev.quorate.forwarding.Message.Confirmation;
 import dev.quorate.forwarding.Message.Forward;
 import dev.quorate.forwarding.Message.Question;
-import dev.quorate.server.replica.Replica;
-import dev.quorate.server.replica.Service;
+import dev.quorate.server.turns.Network;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
 import java.util.HashMap;
@@ -26,10 +26,10 @@ final class ForwardingCodec {
     /** A message contains commands of about this many bytes. */
     private static final int MESSAGE_BYTES = 1 << 20;
 
-    private final Replica.Network network;
+    private final Network network;
     private final Encoder encoder = new Encoder();
 
-    ForwardingCodec(Replica.Network network) {
+    ForwardingCodec(Network network) {
         this.network = network;
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.server.replica.ReplicaStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -22,12 +23,23 @@ public interface ServerView {
     /** The name of the cluster. */
     String cluster();
 
+    /** The random id of the cluster, once it has one. */
+    default OptionalLong clusterId() {
+        return OptionalLong.empty();
+    }
+
     /** The id of this server. */
     default String id() {
         return status().node().name();
     }
 
+    /** The members, and the servers that are being added or removed. */
     List<Member> members();
+
+    /** The members by this server's log. So they are up to date after a linearizable read. */
+    default List<Member> membersInLog() {
+        return members();
+    }
 
     /** The address of each member, by its id. */
     default Map<String, String> addresses() {
@@ -39,7 +51,7 @@ public interface ServerView {
         return false;
     }
 
-    /** Like {@link #wasRemoved}, but also true for any stranger while this server has not joined, and so cannot know. */
+    /** Like {@link #wasRemoved}, but also true if this server cannot know yet, because it is new or has just started. */
     default boolean mayBeRemoved(Set<String> names) {
         return false;
     }

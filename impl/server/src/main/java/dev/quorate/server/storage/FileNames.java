@@ -11,13 +11,14 @@ final class FileNames {
     static final String LOCK = "lock";
     static final String IDENTITY = "identity";
     static final String MEMBERS = "members";
+    static final String BOOKMARK = "applied";
 
     private static final String SEGMENT = "log-";
     private static final String CHECKPOINT = "checkpoint-";
     private static final String ASIDE = ".tmp";
     private static final Pattern NUMBERED = Pattern.compile("(log-|checkpoint-)([0-9]{19})");
     private static final Pattern LEFT_OVER =
-            Pattern.compile("(log-[0-9]{19}|checkpoint-[0-9]{19}|identity|members)\\.tmp");
+            Pattern.compile("(log-[0-9]{19}|checkpoint-[0-9]{19}|identity|members|applied)\\.tmp");
 
     /** Created by the file system itself, if the data folder is its root. */
     private static final String LOST_AND_FOUND = "lost+found";

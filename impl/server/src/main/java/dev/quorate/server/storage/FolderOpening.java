@@ -33,7 +33,7 @@ record FolderOpening(IdentityFile identity, Recovery recovery, Segment segment) 
         removeLeftOver(folder, names);
         long secret = options.random().getAsLong();
         Segment.create(folder, secret, 1, options).close();
-        folder.put(FileNames.IDENTITY, new IdentityFile(identity, secret, IdentityFile.FORMAT).text());
+        folder.put(FileNames.IDENTITY, new IdentityFile(identity, secret, ClusterIdentity.FIRST_VERSION).text());
     }
 
     private static void refuseWhatIsNoNewFolder(Folder folder, List<String> names) throws IOException {

@@ -18,11 +18,7 @@ import java.util.regex.Pattern;
  * @param format the format of the folder as a whole. It also covers what the records in the log mean
  */
 record IdentityFile(FolderIdentity identity, long secret, long format) {
-    /**
-     * Increase it when an older release would misread a folder. {@code StoredDataTest} opens the formats 3, 4 and 11. In
-     * format 12, a command of Multi-Paxos may have a prefix.
-     */
-    static final int FORMAT = 12;
+    static final int FORMAT = ClusterIdentity.NEWEST_VERSION;
 
     private static final int OLDEST_FORMAT = 3;
 

@@ -16,8 +16,7 @@ import java.util.function.LongFunction;
  *
  * <p>How to use it: open it, and {@link #replay} the records. Then call {@link #append} and {@link #sync} as often as
  * needed. Do not send anything that depends on a record before {@code sync} has returned. From time to time, call
- * {@link #roll}, and {@link #saveCheckpoint} with records that lead to the state as it was then. Only
- * {@code saveCheckpoint} and {@link #saveMembers} may run in other threads.
+ * {@link #roll}, and {@link #saveCheckpoint} with records that lead to the state as it was then. Only {@code saveCheckpoint}, {@link #saveMembers} and {@link #saveBookmark} may run in other threads.
  *
  * <p>After a crash, the storage contains all synced records in order. It may also contain the first few of those
  * appended later, and then they are durable. If a synced record is lost or damaged, the folder is refused, with one
@@ -34,7 +33,7 @@ public final class Storage implements AutoCloseable {
     private final Options options;
     private final Closeable lock;
     private final long secret;
-    private final long number;
+    private volatile IdentityFile identity;
     private final Batch batch;
     private final Recovery recovery;
     private Segment segment;
@@ -52,7 +51,7 @@ public final class Storage implements AutoCloseable {
         this.folder = folder;
         this.options = options;
         this.lock = lock;
-        this.number = opening.identity().number();
+        this.identity = opening.identity();
         this.recovery = opening.recovery();
         this.secret = recovery.secret();
         this.batch =
@@ -116,7 +115,7 @@ public final class Storage implements AutoCloseable {
         try {
             FolderOpening opening = FolderOpening.of(folder, identity, options);
             long format = opening.identity().format();
-            if (format == IdentityFile.FORMAT) {
+            if (format >= ClusterIdentity.FIRST_VERSION) {
                 return new Storage(folder, options, lock, opening);
             }
             try (Storage old = new Storage(folder, options, () -> {}, opening)) {
@@ -137,7 +136,7 @@ public final class Storage implements AutoCloseable {
 
     /** A random number that this folder has got when it was created. It tells the folder from all others. */
     public long identity() {
-        return number;
+        return identity.number();
     }
 
     /** The bytes that {@link #saveMembers} saved last; empty if there are none. */
@@ -163,6 +162,37 @@ public final class Storage implements AutoCloseable {
                     "could not save the members of the cluster in " + folder.path() + "; free some space", e);
         } catch (IOException e) {
             throw fail("save the members of the cluster", e);
+        }
+    }
+
+    /** What {@link #saveBookmark} saved last. */
+    public Bookmark bookmark() {
+        try {
+            return Bookmark.read(folder, secret);
+        } catch (IOException e) {
+            throw fail("read the bookmark", e);
+        }
+    }
+
+    /**
+     * Saves a bookmark, and raises the format of the folder to the version of its cluster. Older releases refuse it then.
+     *
+     * @throws DiskFullException if there is no space: what was saved before is still there
+     */
+    public void saveBookmark(Bookmark bookmark) {
+        requireSound();
+        try {
+            if (bookmark.cluster().version() > identity.format()) {
+                IdentityFile raised = new IdentityFile(
+                        identity.identity(), secret, bookmark.cluster().version());
+                folder.put(FileNames.IDENTITY, raised.text());
+                identity = raised;
+            }
+            bookmark.save(folder, secret);
+        } catch (NoSpaceException e) {
+            throw new DiskFullException("could not save the bookmark in " + folder.path() + "; free some space", e);
+        } catch (IOException e) {
+            throw fail("save the bookmark", e);
         }
     }
 

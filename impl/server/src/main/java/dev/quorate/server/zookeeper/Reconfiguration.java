@@ -3,7 +3,7 @@ package dev.quorate.server.zookeeper;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
-import dev.quorate.server.peers.Printable;
+import dev.quorate.server.net.Printable;
 import dev.quorate.server.service.ServerView;
 import dev.quorate.server.service.ServerView.Member;
 import dev.quorate.zookeeper.Acl;

@@ -14,10 +14,11 @@ import org.apache.zookeeper.proto.ReplyHeader;
  *     one has an error
  * @param records usually empty if the request has failed
  * @param seen the zxid for the header, if it must not be the present one
+ * @param bytes about how long the records are, if they may be long
  */
-record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records, OptionalLong seen) {
+record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records, OptionalLong seen, long bytes) {
     static ReplyBody of(List<? extends Record> records) {
-        return new ReplyBody(false, ErrorCode.OK, records, OptionalLong.empty());
+        return new ReplyBody(false, ErrorCode.OK, records, OptionalLong.empty(), 0);
     }
 
     static ReplyBody of(Record... records) {
@@ -25,7 +26,7 @@ record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records
     }
 
     static ReplyBody failed(ErrorCode error, Record... records) {
-        return new ReplyBody(true, error, List.of(records), OptionalLong.empty());
+        return new ReplyBody(true, error, List.of(records), OptionalLong.empty(), 0);
     }
 
     /**
@@ -33,7 +34,11 @@ record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records
      * the present zxid, the client would renew the rest from there, and miss earlier events.
      */
     ReplyBody withZxid(long zxid) {
-        return new ReplyBody(failed, error, records, OptionalLong.of(zxid));
+        return new ReplyBody(failed, error, records, OptionalLong.of(zxid), bytes);
+    }
+
+    ReplyBody withBytes(long length) {
+        return new ReplyBody(failed, error, records, seen, length);
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.quorate.server.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.server.admin.Addresses;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.server.service.ServerView;
 import dev.quorate.server.service.ServerView.Member;
 import dev.quorate.zookeeper.Answer;

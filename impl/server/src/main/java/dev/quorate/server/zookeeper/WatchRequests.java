@@ -58,7 +58,7 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                     recursive.forEach(path -> frontEnd.watch(client, path, Watches.Type.RECURSIVE));
                     frontEnd.resume(client, set.getRelativeZxid(), data, absent, children)
                             .forEach(missed -> client.notify(missed, UNKNOWN_ZXID));
-                    client.dropWatchesIfClosed();
+
                     return ReplyBody.of()
                             .withZxid(Math.min(
                                     set.getRelativeZxid(),

@@ -6,7 +6,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.members.Membership;
-import dev.quorate.server.replica.Configuration.Role;
+import dev.quorate.server.turns.Configuration.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Request.MemberStep;
-import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.server.turns.Configuration.Role;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -30,7 +31,10 @@ class WireProperties {
 
     @Property(tries = 500)
     void aResponseIsReadAsItWasWritten(@ForAll("responses") Response response) {
-        assertEquals(response, Wire.response(Wire.write(response)));
+        assertEquals(
+                response,
+                Wire.answer(Wire.write(new Wire.Answer(response, OptionalLong.empty())))
+                        .response());
     }
 
     @Property(tries = 2_000)
@@ -44,7 +48,7 @@ class WireProperties {
             @ForAll("responses") Response response,
             @ForAll byte other,
             @ForAll int place) {
-        for (byte[] bytes : List.of(Wire.write(request), Wire.write(response))) {
+        for (byte[] bytes : List.of(Wire.write(request), Wire.write(new Wire.Answer(response, OptionalLong.empty())))) {
             int at = Math.floorMod(place, bytes.length);
             readsOrRefuses(Arrays.copyOf(bytes, at));
             bytes[at] = other;
@@ -59,7 +63,7 @@ class WireProperties {
             assertTrue(e.getMessage().length() < 500, e.getMessage());
         }
         try {
-            Wire.response(bytes);
+            Wire.answer(bytes).response();
         } catch (MalformedException e) {
             assertTrue(e.getMessage().length() < 500, e.getMessage());
         }

@@ -6,7 +6,7 @@ import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.protocols.ZabCodec;
-import dev.quorate.server.replica.SnapshotReference;
+import dev.quorate.server.snapshots.SnapshotReference;
 import dev.quorate.server.wire.Encoder;
 import dev.quorate.zab.Zxid;
 import dev.quorate.zab.complete.History;

@@ -7,11 +7,11 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.Tracing;
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.cli.ServerCommands;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdPort;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.net.Addresses;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.testing.Await;
 import dev.quorate.testing.Ports;
@@ -38,7 +38,7 @@ public final class Site implements AutoCloseable {
     public static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The logs are short, so that most data folders have a snapshot. */
-    private static final Replica.Options OPTIONS = new Replica.Options(4096, 4 << 20, 20_000, 60, 5, 256 << 10);
+    private static final ReplicaOptions OPTIONS = new ReplicaOptions(4096, 4 << 20, 20_000, 60, 5, 256 << 10);
 
     private final Path parent;
     private final String name;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.quorate.server.Server;
 import dev.quorate.server.admin.AdminClient;
-import dev.quorate.server.replica.Configuration.Role;
+import dev.quorate.server.turns.Configuration.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,13 @@
 package dev.quorate.server.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.server.Server;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
@@ -16,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One backup is restored twice, with the same name. */
 @Timeout(600)
@@ -85,6 +90,32 @@ class TwinsTest {
                         answer.body());
                 assertEquals(3, members(client).getMembersCount());
                 assertEquals(Optional.of("v"), EtcdClient.await(client.get("k")));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOperatorWithAnAddressOfEachClusterChangesNeither(boolean areRestored) throws IOException {
+        try (Site first = twin("first", 1);
+                Site second = twin("second", 1)) {
+            List<Long> ids = new ArrayList<>();
+            for (Site site : List.of(first, second)) {
+                if (areRestored) {
+                    site.restore(0, backup);
+                }
+                try (EtcdClient client = site.start().client(1)) {
+                    ids.add(EtcdClient.await(client.put("k", "v")).getHeader().getClusterId());
+                }
+            }
+            assertNotEquals(ids.getFirst(), ids.getLast());
+            String both = Addresses.text(first.server(1).address()) + ","
+                    + Addresses.text(second.server(1).address());
+            for (String command : List.of("status", "remove 1", "snapshot save " + folder.resolve("wrong"))) {
+                String output = Site.run(2, (Object[]) (command + " --name new --cluster " + both).split(" ", -1));
+                assertTrue(
+                        output.contains("different clusters") && output.contains(Long.toHexString(ids.getFirst())),
+                        output);
             }
         }
     }

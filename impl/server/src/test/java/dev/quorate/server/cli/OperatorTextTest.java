@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.quorate.server.net.Tls;
 import dev.quorate.server.peers.TestAuthority;
-import dev.quorate.server.peers.Tls;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
 import java.io.ByteArrayOutputStream;

@@ -22,8 +22,7 @@ public class ConflatingQueueRaceTest {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final List<Integer> shown = new ArrayList<>(List.of(0));
     private final List<Integer> kept = new ArrayList<>();
-    private final ConflatingQueue<Integer> queue =
-            new ConflatingQueue<>(tasks::add, (state, wasKept) -> shown.add(state));
+    private final ConflatingQueue<Integer> queue = new ConflatingQueue<>(tasks::add, shown::add);
     private int revision;
 
     @Operation(nonParallelGroup = "replica")

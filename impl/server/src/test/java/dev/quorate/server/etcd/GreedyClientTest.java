@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
@@ -16,13 +15,12 @@ import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.etcd.Transaction;
 import dev.quorate.forwarding.Decision;
-import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.grpc.StubCall;
+import dev.quorate.server.limits.Budget;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
-import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -46,19 +44,17 @@ class GreedyClientTest {
             new FrontEnd(new AtOnce(), new OneServer(), FrontEndHost.of(thread.eventLoop()), helper::add);
     private State state = StateMachine.initial();
     private boolean isFull;
-    private long room = Long.MAX_VALUE;
+    private int submissions;
 
     /** A cluster that applies each request at once. */
-    private final class AtOnce implements ReplicatedService<Submission, Answer, State> {
+    private final class AtOnce extends IdleService<Submission, Answer, State> {
         @Override
         public void submit(Submission submission, Consumer<Answer> answered) {
+            submissions++;
             var applied = StateMachine.apply(state, submission);
             state = applied.state();
             answered.accept(applied.answer());
         }
-
-        @Override
-        public void listen(Listener<Submission, Answer, State> listener) {}
 
         @Override
         public void sync(Runnable caughtUp) {
@@ -66,44 +62,16 @@ class GreedyClientTest {
         }
 
         @Override
-        public void touch(long session) {}
-
-        @Override
-        public void ask(long session) {}
-
-        @Override
         public boolean isFull() {
             return isFull;
         }
-
-        @Override
-        public boolean hasRoom(long growth) {
-            return growth <= room;
-        }
     }
 
-    /** A call whose connection is so busy that its turn never comes. */
-    private record NotingCall(Object connection, int number, Consumer<Object> answered) implements StubCall {
+    private record NotingCall(Consumer<Object> answered) implements StubCall {
         @Override
         public void send(MessageLite message) {
-            answered.accept(connection);
+            answered.accept(message);
         }
-
-        @Override
-        public void attemptInTurn(Runnable step) {}
-    }
-
-    @Test
-    void connectionsTakeTurnsAtLongAnswers() {
-        List<Object> answered = new ArrayList<>();
-        for (int i = 0; i < 4; i++) {
-            frontEnd.aside(new NotingCall(i < 3 ? "greedy" : "other", i, answered::add), Empty::getDefaultInstance);
-        }
-        while (!helper.isEmpty()) {
-            helper.remove(0).run();
-            thread.runPendingTasks();
-        }
-        assertEquals(List.of("greedy", "other", "greedy", "greedy"), answered);
     }
 
     private record SmallCall(long maxAnswerBytes, List<StatusException> failures) implements StubCall {
@@ -111,52 +79,6 @@ class GreedyClientTest {
         public void fail(StatusException why) {
             failures.add(why);
         }
-    }
-
-    @Test
-    void aWaitingAnswerDoesNotKeepOldLeasesForEver() {
-        state = state.keep(1, 1);
-        frontEnd.serving(state);
-        thread.runPendingTasks();
-        frontEnd.aside(new NotingCall("slow", 0, any -> {}), Empty::getDefaultInstance);
-        List<StatusException> failures = new ArrayList<>();
-        frontEnd.aside(new SmallCall(20_000, failures), Empty::getDefaultInstance);
-        for (int lease = 1; lease <= 50; lease++) {
-            if (lease == 30) {
-                assertEquals(List.of(), failures);
-            }
-            apply(new Request.Grant(lease, 60));
-            apply(new Request.Revoke(lease));
-            thread.runPendingTasks();
-        }
-        assertEquals(1, failures.size());
-    }
-
-    @Test
-    void aWaitingAnswerFailsWhenASnapshotIsLoaded() {
-        apply(Request.Put.of("a", ""));
-        frontEnd.aside(new NotingCall("slow", 0, any -> {}), Empty::getDefaultInstance);
-        List<StatusException> failures = new ArrayList<>();
-        frontEnd.aside(new SmallCall(20_000, failures), Empty::getDefaultInstance);
-        frontEnd.loading();
-        frontEnd.turnEnded();
-        thread.runPendingTasks();
-        assertEquals(
-                List.of(Errors.unknownOutcome().getMessage()),
-                failures.stream().map(Exception::getMessage).toList());
-    }
-
-    @Test
-    void openWritesMustFitIntoTheOtherServers() {
-        room = 15_000;
-        frontEnd.serving(state);
-        thread.runPendingTasks();
-        Request put = Request.Put.of("a", "x".repeat(10_000));
-        Call call = new NotingCall("greedy", 1, any -> {});
-        frontEnd.submit(put, call, any -> {});
-        assertThrows(StatusException.class, () -> frontEnd.submit(put, call, any -> {}));
-        thread.runPendingTasks();
-        frontEnd.submit(put, call, any -> {});
     }
 
     @Test
@@ -171,27 +93,6 @@ class GreedyClientTest {
                 failures.stream().map(Exception::getMessage).toList());
     }
 
-    /** It may hold a whole state, and a connection may have thousands of reads before it. */
-    @Test
-    void theAnswerToAWriteDoesNotWaitForItsConnection() {
-        List<Answer> answers = new ArrayList<>();
-        frontEnd.serving(state);
-        frontEnd.submit(Request.Put.of("a", ""), new NotingCall("busy", 1, any -> {}), answers::add);
-        thread.runPendingTasks();
-        assertEquals(1, answers.size());
-    }
-
-    @Test
-    void norDoesTheRenewalOfALease() {
-        thread.freezeTime();
-        apply(new Request.Grant(1, 60));
-        List<Long> seconds = new ArrayList<>();
-        frontEnd.serving(state);
-        new Renewals(frontEnd).renew(1, new NotingCall("busy", 1, any -> {}), seconds::add);
-        thread.runPendingTasks();
-        assertEquals(List.of(60L), seconds);
-    }
-
     @Test
     void aLateAnswerToARenewalPromisesOnlyTheRestOfTheTime() {
         thread.freezeTime();
@@ -199,46 +100,45 @@ class GreedyClientTest {
         frontEnd.serving(state);
         thread.runPendingTasks();
         List<Long> seconds = new ArrayList<>();
-        new Renewals(frontEnd).renew(1, new NotingCall("slow", 1, any -> {}), seconds::add);
+        new Renewals(frontEnd).renew(1, new NotingCall(any -> {}), seconds::add);
         thread.advanceTimeBy(3, TimeUnit.SECONDS);
         thread.runPendingTasks();
         assertEquals(List.of(7L), seconds);
     }
 
     @Test
-    void aBurstOfRenewalsIsAnsweredAndLeavesRoomForOthers() {
+    void aStreamIsNotReadWhileManyOfItsRenewalsWait() {
         frontEnd.serving(state);
         thread.runPendingTasks();
         Methods methods = new Methods();
         new LeaseService(frontEnd, new Renewals(frontEnd)).addTo(methods);
         List<Object> answers = new ArrayList<>();
-        for (int number = 0; number < 12; number++) {
-            var stream =
-                    methods.begin("etcdserverpb.Lease/LeaseKeepAlive", new NotingCall("large", number, answers::add));
-            for (int i = 0; i < (number == 0 ? 30_000 : 5_000); i++) {
-                stream.received(LeaseKeepAliveRequest.newBuilder().setID(i).build());
-            }
+        var stream = methods.begin("etcdserverpb.Lease/LeaseKeepAlive", new NotingCall(answers::add));
+        int sent = 0;
+        while (stream.wantsMore() && sent < 100_000) {
+            stream.received(LeaseKeepAliveRequest.newBuilder().setID(sent++).build());
         }
-        assertFalse(frontEnd.hasTooManyRequests());
         thread.runPendingTasks();
-        assertEquals(85_000, answers.size());
+        assertTrue(sent < 100_000 && stream.wantsMore());
+        assertEquals(sent, answers.size());
     }
 
     @Test
-    void locksNeedNotLookAtTheStateBeforeEachCompaction() {
-        List<Long> seen = new ArrayList<>();
-        frontEnd.addListeners(List.of(new FrontEnd.Listener() {
-            @Override
-            public void reached(State reached) {
-                seen.add(reached.store().compacted());
-            }
-        }));
-        for (int i = 0; i < 1000; i++) {
-            apply(Request.Put.of("a", ""));
-            apply(new Request.Compact(state.revision()));
+    void writesWaitInOrderWhileTheOpenOnesFillTheirBudget() {
+        frontEnd.serving(state);
+        thread.runPendingTasks();
+        List<Integer> open = new ArrayList<>();
+        List<Long> revisions = new ArrayList<>();
+        submissions = 0;
+        for (int i = 0; i < 20; i++) {
+            frontEnd.submit(Request.Put.of("a", "x".repeat(1 << 20)), new NotingCall(_ -> {}), answer -> {
+                open.add(submissions - revisions.size());
+                revisions.add(answer.revision());
+            });
         }
         thread.runPendingTasks();
-        assertTrue(seen.size() < 500 && seen.contains(state.revision()), seen::toString);
+        assertEquals(LongStream.rangeClosed(2, 21).boxed().toList(), revisions);
+        assertEquals(4, Collections.max(open));
     }
 
     @Test
@@ -334,21 +234,20 @@ class GreedyClientTest {
 
     @Test
     void onlyAFewRequestsWithManyConditionsMayBeOpen() {
-        open(Collections.nCopies(5, conditions(128)));
-        assertThrows(StatusException.class, () -> open(Collections.nCopies(100, conditions(128))));
+        assertTrue(open(Collections.nCopies(3, conditions(128))));
+        assertFalse(open(Collections.nCopies(100, conditions(128))));
     }
 
     @Test
     void onlyOneRequestWithTheMostComparisonsMayBeOpen() {
         apply(keys(10_000));
-        open(List.of(conditions(25), conditions(1)));
-        assertThrows(StatusException.class, () -> open(Collections.nCopies(2, conditions(25))));
+        assertFalse(open(List.of(conditions(25))));
     }
 
     @Test
     void aConditionOnARangeTakesNoRoomFromOtherWrites() {
         assertTrue(RequestCost.inLog(conditions(1), state.store(), 0).bytes() < 2_000);
-        open(Collections.nCopies(1_000, conditions(1)));
+        assertTrue(open(Collections.nCopies(400, conditions(1))));
     }
 
     @Test
@@ -356,14 +255,6 @@ class GreedyClientTest {
         assertEquals(
                 "etcdserver: the conditions of the txn request cover too many keys",
                 submitAfter(keys(10_000), conditions(128)));
-    }
-
-    @Test
-    void aServerThatIsBehindKeepsNoValueWithoutRoomForIt() {
-        apply(Request.Put.of("a", ""));
-        room = 100_000;
-        Request keeping = new Request.Put("a", "", 0, false, true, false);
-        assertEquals("etcdserver: too many requests", submitAfter(Request.Put.of("a", "x".repeat(200_000)), keeping));
     }
 
     @Test
@@ -397,10 +288,11 @@ class GreedyClientTest {
         return new Request.Txn(Collections.nCopies(count, onRange), put, put);
     }
 
-    private void open(List<Request> requests) {
-        RequestCost open = RequestCost.NONE;
-        for (Request request : requests) {
-            open = open.plus(RequestCost.inLog(request, state.store(), 0));
-        }
+    /** Whether another write may follow these. */
+    private boolean open(List<Request> requests) {
+        return requests.stream()
+                .map(request -> RequestCost.inLog(request, state.store(), 0))
+                .reduce(RequestCost.NONE, RequestCost::plus)
+                .leavesRoom(Budget.WITHOUT_QUOTA);
     }
 }

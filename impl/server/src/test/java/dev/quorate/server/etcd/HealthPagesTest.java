@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HealthPagesTest {
@@ -23,21 +21,5 @@ class HealthPagesTest {
         thread.runPendingTasks();
 
         assertEquals("RANGE ERROR:context deadline exceeded", trouble.getNow("no answer"));
-    }
-
-    @Test
-    void aServerThatRefusesTheReadIsRedAtOnce() {
-        EmbeddedChannel thread = new EmbeddedChannel();
-        thread.freezeTime();
-        HealthPages stalled = new HealthPages(
-                new FrontEnd(null, new OneServer(), FrontEndHost.of(thread.eventLoop()), Runnable::run));
-
-        Optional<String> firstAnswer = Stream.generate(() -> stalled.trouble(true))
-                .limit(100_000)
-                .filter(CompletableFuture::isDone)
-                .map(CompletableFuture::join)
-                .findFirst();
-
-        assertEquals(Optional.of("RANGE ERROR:etcdserver: too many requests"), firstAnswer);
     }
 }

@@ -13,31 +13,26 @@ import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.grpc.StubCall;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
-import dev.quorate.server.service.ReplicatedService;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.netty.util.concurrent.DefaultEventExecutor;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Each backup takes a thread and keeps an old state in memory, so clients must not get any number of them. */
+/** A backup goes to a client of etcd as fast as that reads. */
 @Timeout(120)
 class SnapshotStreamTest {
     private static final String COMPLETE = "complete";
 
     private final DefaultEventExecutor thread = new DefaultEventExecutor();
     private final Methods methods = new Methods();
-    private volatile boolean hasRoom = true;
 
     /** A cluster without keys that answers at once. */
-    private final class Empty implements ReplicatedService<Submission, Answer, State> {
+    private static final class Empty extends IdleService<Submission, Answer, State> {
         @Override
         public void listen(Listener<Submission, Answer, State> listener) {
             listener.serving(State.INITIAL);
@@ -51,22 +46,6 @@ class SnapshotStreamTest {
         @Override
         public void sync(Runnable caughtUp) {
             caughtUp.run();
-        }
-
-        @Override
-        public void touch(long session) {}
-
-        @Override
-        public void ask(long session) {}
-
-        @Override
-        public boolean isFull() {
-            return false;
-        }
-
-        @Override
-        public BooleanSupplier roomForPresentState() {
-            return () -> hasRoom;
         }
     }
 
@@ -125,44 +104,18 @@ class SnapshotStreamTest {
     }
 
     @Test
+    void aClientThatWasNotReadyGetsTheWholeBackup() {
+        Client client = new Client();
+        client.ask();
+        assertEquals(COMPLETE, client.outcome());
+    }
+
+    @Test
     void aCallGetsOneBackup() {
         Client client = new Client();
         client.ask();
         client.ask();
         String outcome = client.outcome();
         assertTrue(outcome.contains("expected one message"), outcome);
-    }
-
-    @Test
-    void aBackupEndsWhenThereIsNoRoomForItsState() {
-        Client client = new Client();
-        client.ask();
-        hasRoom = false;
-        String outcome = client.outcome();
-        assertTrue(outcome.contains("given up"), outcome);
-    }
-
-    @Test
-    void aFifthBackupEndsTheOldest() {
-        List<Client> clients = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            clients.add(new Client());
-            clients.get(i).ask();
-        }
-        String oldest = clients.remove(0).outcome();
-        assertTrue(oldest.contains("given up"), oldest);
-        clients.forEach(client -> assertEquals(COMPLETE, client.outcome()));
-    }
-
-    @Test
-    void backupsThatAreCompleteDoNotCount() {
-        Client slow = new Client();
-        slow.ask();
-        for (int i = 0; i < 5; i++) {
-            Client fast = new Client();
-            fast.ask();
-            assertEquals(COMPLETE, fast.outcome());
-        }
-        assertEquals(COMPLETE, slow.outcome());
     }
 }

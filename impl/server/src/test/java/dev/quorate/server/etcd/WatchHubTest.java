@@ -14,7 +14,6 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.StubCall;
-import dev.quorate.server.replica.HeapSize;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import io.etcd.jetcd.api.WatchCancelRequest;
@@ -23,15 +22,11 @@ import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,38 +38,16 @@ class WatchHubTest {
     private static final int TAKES_FRAGMENTS = 8;
     private static final int IS_FRAGMENT = 7;
 
-    /** The hub looks at the clock, and no test may depend on the speed of the machine. */
-    private static final class CountingTicker implements Ticker {
-        private long nanos;
-
-        @Override
-        public long initialNanoTime() {
-            return 0;
-        }
-
-        @Override
-        public long nanoTime() {
-            return ++nanos;
-        }
-
-        @Override
-        public void sleep(long time, TimeUnit unit) {
-            nanos += unit.toNanos(time);
-        }
-    }
-
-    private final CountingTicker ticker = new CountingTicker();
-    private long millisToSend;
-    private final EmbeddedChannel thread =
-            EmbeddedChannel.builder().ticker(ticker).build();
+    private final EmbeddedChannel thread = new EmbeddedChannel();
     private final OneServer server = new OneServer();
-    private final FrontEnd frontEnd = new FrontEnd(null, server, FrontEndHost.of(thread.eventLoop()), Runnable::run);
+    private final FrontEnd frontEnd =
+            new FrontEnd(new IdleService<>(), server, FrontEndHost.of(thread.eventLoop()), Runnable::run);
     private final WatchHub hub = new WatchHub(frontEnd);
     private final SlowCall call = new SlowCall();
     private final WatchStream stream = new WatchStream(hub, frontEnd, call);
     private State state = StateMachine.initial();
 
-    private final class SlowCall implements StubCall {
+    private static final class SlowCall implements StubCall {
         private final List<WatchResponse> sent;
         private boolean isReady = true;
 
@@ -95,7 +68,6 @@ class WatchHubTest {
                     .max()
                     .ifPresent(last -> assertEquals(last, response.getHeader().getRevision()));
             sent.add(response);
-            ticker.sleep(millisToSend, TimeUnit.MILLISECONDS);
         }
 
         @Override
@@ -117,22 +89,6 @@ class WatchHubTest {
                 .build());
         thread.runPendingTasks();
         call.sent.clear();
-    }
-
-    @Test
-    void cancelledWatchesLeaveNothingInTheirStream() {
-        for (int count = 0; count < 5_000; count++) {
-            stream.received(WatchRequest.newBuilder()
-                    .setCreateRequest(WatchCreateRequest.getDefaultInstance())
-                    .build());
-        }
-        for (int id = 1; id <= 5_000; id++) {
-            stream.received(WatchRequest.newBuilder()
-                    .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(id))
-                    .build());
-        }
-        long bytes = HeapSize.withoutBuffers(stream, Set.of(WatchHub.class, FrontEnd.class, SlowCall.class));
-        assertTrue(bytes < 4_000, bytes + " bytes");
     }
 
     private void apply(Request request) {
@@ -216,24 +172,6 @@ class WatchHubTest {
         assertEquals(LongStream.rangeClosed(2, state.revision()).boxed().toList(), revisions());
     }
 
-    @Tag("full")
-    @Test
-    void aStuckPortKeepsOnlyAPartOfWhatIsCompacted() {
-        frontEnd.addListeners(List.of(hub));
-        Put large = Put.of("b", "v".repeat((int) (FrontEnd.MAX_UNSHOWN_BYTES / 16)));
-        for (int round = 0; round < 12; round++) {
-            for (Request request : List.of(large, Put.of("a", "next"), large, new Compact(state.revision() + 3))) {
-                apply(request);
-                frontEnd.applied(new Submission(0, 0, request), null, state);
-            }
-        }
-        thread.runPendingTasks();
-
-        assertEquals(
-                LongStream.rangeClosed(1, 9).map(round -> 3 * round).boxed().toList(), revisions());
-        assertEquals(state.revision(), call.sent.getLast().getCompactRevision());
-    }
-
     /** Opens another stream, with 4,000 watches of all keys. */
     private SlowCall greedyClient(long fromRevision) {
         SlowCall greedy = new SlowCall();
@@ -249,62 +187,6 @@ class WatchHubTest {
         }
         greedy.sent.clear();
         return greedy;
-    }
-
-    /** Each compaction lets the watches advance once more, before the thread reads its sockets again. */
-    @Tag("full")
-    @Test
-    void theWorkOfOneTurnIsBoundedAndOnlyTheGreedyClientWaits() {
-        SlowCall greedy = greedyClient(0);
-        for (int i = 1; i <= 500; i++) {
-            apply(Put.of("a", "next"));
-            if (i % 50 == 0) {
-                hub.reached(state);
-            }
-        }
-        assertEquals(500, revisions().size());
-        long events =
-                greedy.sent.stream().mapToLong(WatchResponse::getEventsCount).sum();
-        assertTrue(events > 0 && events < 1_010_000, events + " of 2,000,000 events");
-    }
-
-    /** Printing a megabyte as JSON takes 12 ms. Meanwhile, no lease is renewed. */
-    @Test
-    void oneEventThatIsSlowToSendDoesNotHoldTheThread() {
-        SlowCall greedy = greedyClient(0);
-        millisToSend = 12;
-        apply(Put.of("a", "large"));
-        hub.reached(state);
-        assertAllAreSentButFewAtOnce(greedy);
-    }
-
-    @Test
-    void neitherDoManyStatesInOneTurn() {
-        millisToSend = 12;
-        for (int i = 0; i < 100; i++) {
-            apply(Put.of("a", "large"));
-            hub.passed(state);
-        }
-        assertTrue(call.sent.size() < 30, call.sent.size() + " at once");
-        reach();
-        assertEquals(100, revisions().size());
-    }
-
-    @Test
-    void neitherDoesAHerdOfReads() {
-        millisToSend = 12;
-        for (int i = 0; i < 4_000; i++) {
-            frontEnd.answer(new SlowCall(call.sent), 500, WatchResponse::getDefaultInstance);
-        }
-        assertAllAreSentButFewAtOnce(call);
-    }
-
-    private void assertAllAreSentButFewAtOnce(SlowCall to) {
-        assertTrue(to.sent.size() < 30, to.sent.size() + " at once");
-        for (int turn = 0; turn < 10_000; turn++) {
-            thread.runPendingTasks();
-        }
-        assertEquals(4_000, to.sent.size());
     }
 
     @Test
@@ -368,13 +250,27 @@ class WatchHubTest {
     @Test
     void aWatchFromANegativeRevisionEndsAsCompactedAsInEtcd() {
         WatchCreateRequest create =
-                WatchCreateRequest.newBuilder().setStartRevision(-1000).build();
+                WatchCreateRequest.newBuilder().setStartRevision(-1).build();
         stream.received(WatchRequest.newBuilder().setCreateRequest(create).build());
         thread.runPendingTasks();
 
         assertEquals(
-                List.of(false, true),
-                call.sent.stream().map(WatchResponse::getCanceled).toList());
+                List.of("etcdserver: mvcc: required revision has been compacted"),
+                call.sent.stream().map(WatchResponse::getCancelReason).toList());
+    }
+
+    @Test
+    void watchesBeyondTheBudgetAreRefusedUntilOthersEnd() {
+        WatchCreateRequest.Builder large = watchOf("k".repeat(1 << 20));
+        for (long bytes = 0; bytes <= frontEnd.budget().watches(); bytes += 1 << 20) {
+            create(large);
+        }
+        assertEquals(1, call.sent.stream().filter(WatchResponse::getCanceled).count());
+        stream.received(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(1))
+                .build());
+        create(large);
+        assertEquals("", call.sent.getLast().getCancelReason());
     }
 
     private void create(WatchCreateRequest.Builder watch) {

@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.quorate.server.etcd.Schema;
+import dev.quorate.server.limits.Budget;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.testing.Await;
-import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.CallOptions;
@@ -21,7 +22,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
-import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -31,13 +31,13 @@ import java.net.HttpURLConnection;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -51,13 +51,15 @@ import org.junit.jupiter.api.Timeout;
 class GrpcPortTest {
     private static final BytesValue PART = BytesValue.of(ByteString.copyFrom(new byte[1 << 16]));
     private static final int PARTS = 1_000;
+    private static final Budget BUDGET = Budget.of(8 << 20);
     private static final String WATCH = "etcdserverpb.Watch/Watch";
 
     private final Methods methods = new Methods();
     private final AtomicInteger sent = new AtomicInteger();
-    private final CompletableFuture<Integer> sentAtFirst = new CompletableFuture<>();
+
     private final CompletableFuture<Call> waiting = new CompletableFuture<>();
     private final CompletableFuture<Page> slowPage = new CompletableFuture<>();
+    private final BlockingQueue<Call> held = new LinkedBlockingQueue<>();
     private GrpcServer server;
     private GrpcPort port;
     private ManagedChannel channel;
@@ -66,12 +68,20 @@ class GrpcPortTest {
     @BeforeEach
     void open() throws IOException {
         methods.add("test/Echo", PART, (request, call) -> call.reply(request))
+                .add(
+                        "test/Large",
+                        PART,
+                        (request, call) -> call.whenRoom(() -> {
+                            sent.incrementAndGet();
+                            call.reply(BytesValue.of(ByteString.copyFrom(new byte[2 << 20])));
+                        }))
                 .add("test/Wait", PART, (request, call) -> waiting.complete(call))
+                .add("test/Hold", PART, (request, call) -> held.add(call))
                 .addPage("/slow", query -> slowPage)
                 .addStream("test/Flood", PART, Flood::new)
                 .addStream(WATCH, WatchRequest.getDefaultInstance(), call -> new FailingFlood(call, sent, waiting))
                 .addJson("/watch", () -> Schema.method(WATCH));
-        server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {});
+        server = new GrpcServer(methods, BUDGET, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {});
         port = new GrpcPort(methods, server);
         port.listen(Transport.Config.local(0), Optional.empty(), names -> false);
         channel = connect();
@@ -99,7 +109,6 @@ class GrpcPortTest {
         @Override
         public void received(BytesValue request) {
             ready();
-            sentAtFirst.complete(sent.get());
         }
 
         @Override
@@ -180,19 +189,48 @@ class GrpcPortTest {
         assertEquals(Code.OK, end.join());
     }
 
-    /** The library sees no reason to wake this stream: its own client has read everything. */
     @Test
-    void aStreamThatWaitsForTheAnswersOfOthersGoesOnWhenTheyAreRead() {
-        Object answers = new Object();
-        long mostOfTheRoom = Runtime.getRuntime().maxMemory() / 5;
-        port.thread()
-                .submit(() -> server.unread.add(answers, new EmbeddedChannel(), mostOfTheRoom))
-                .syncUninterruptibly();
+    void longAnswersWaitForMemoryAndShortOnesDoNot() {
+        List<CompletableFuture<Code>> ends =
+                Stream.generate(CompletableFuture<Code>::new).limit(40).toList();
+        List<? extends ClientCall<?, ?>> calls =
+                ends.stream().map(end -> begin("Large", new byte[0], end)).toList();
+        assertEquals(Code.OK, echo(new byte[0]));
+        assertTrue(sent.get() < 20, sent + " answers were built");
+        calls.forEach(call -> call.request(1));
+        ends.forEach(end -> assertEquals(Code.OK, end.join()));
+    }
+
+    @Test
+    void aClientThatReadsNothingIsDisconnectedWhenOthersWait() {
+        CompletableFuture<Code> unread = new CompletableFuture<>();
+        for (int i = 0; i < 10; i++) {
+            begin("Large", new byte[0], unread);
+        }
+        assertEquals(Code.OK, echo(new byte[0]));
+        ManagedChannel deaf = channel;
+        channel = connect();
         CompletableFuture<Code> end = new CompletableFuture<>();
-        begin("Flood", new byte[0], end).request(PARTS);
-        assertEquals(0, sentAtFirst.join());
-        port.thread().submit(() -> server.unread.release(answers)).syncUninterruptibly();
-        assertEquals(Code.OK, end.join());
+        begin("Large", new byte[0], end).request(1);
+        assertEquals(List.of(Code.OK, Code.UNAVAILABLE), List.of(end.join(), unread.join()));
+        deaf.shutdownNow();
+    }
+
+    @Test
+    void requestsAreNotReadWhileTheOpenOnesFillTheirBudget() {
+        List<CompletableFuture<Code>> ends =
+                Stream.generate(CompletableFuture<Code>::new).limit(20).toList();
+        ends.forEach(end -> begin("Hold", PART.toByteArray(), end).request(1));
+        for (int answered = 0; answered < ends.size(); answered++) {
+            Call next = Uninterruptibles.takeUninterruptibly(held);
+            port.thread()
+                    .submit(() -> {
+                        assertTrue(held.size() <= 4, held.size() + " open");
+                        next.reply(PART);
+                    })
+                    .syncUninterruptibly();
+        }
+        ends.forEach(end -> assertEquals(Code.OK, end.join()));
     }
 
     /** Sends more than the sockets hold, and then fails. */
@@ -247,64 +285,10 @@ class GrpcPortTest {
     }
 
     @Test
-    void theLibrarysRefusalOfARequestIsNotTakenForTheAnswerToAnEarlierOne() throws IOException {
-        try (Socket client =
-                new Socket(port.address().getAddress(), port.address().getPort())) {
-            client.getOutputStream()
-                    .write("GET /slow HTTP/1.1\r\n\r\nGET / HTTP/1.1\r\nExpect: x\r\n\r\n"
-                            .getBytes(StandardCharsets.US_ASCII));
-            assertEquals(-1, client.getInputStream().read());
-        }
-    }
-
-    @Test
-    void onlyAShortUnknownNameIsRepeated() {
-        CompletableFuture<Code> refused = new CompletableFuture<>();
-        CompletableFuture<Code> reset = new CompletableFuture<>();
-        begin("x".repeat(1_000), new byte[0], reset);
-        begin("x", new byte[0], refused);
-        assertEquals(List.of(Code.INTERNAL, Code.UNIMPLEMENTED), List.of(reset.join(), refused.join()));
-    }
-
-    @Test
     void aBadRequestFailsOnlyItsCall() {
         assertEquals(Code.RESOURCE_EXHAUSTED, echo(new byte[1 << 18]));
         assertEquals(Code.INTERNAL, echo(new byte[] {-1}));
         assertEquals(Code.OK, echo(new byte[0]));
-    }
-
-    @Test
-    void aRequestCountsWithTheMemoryThatItTakesWhenItIsParsed() {
-        // Each pair of bytes is a value of the unknown field 2.
-        byte[] request = new byte[10_000];
-        Arrays.fill(request, (byte) 16);
-        assertEquals(Code.OK, echo(request));
-
-        // That is enough for the longer request below, in however many frames the client sends it.
-        leaveRoomFor(50 * request.length);
-        assertEquals(Code.RESOURCE_EXHAUSTED, echo(request));
-        assertEquals(Code.OK, echo(PART.toByteArray()));
-    }
-
-    @Test
-    void soDoesEachElementOfAPackedList() {
-        WatchCreateRequest request = WatchCreateRequest.newBuilder()
-                .addAllFiltersValue(Collections.nCopies(10_000, 200))
-                .build();
-        List<Long> counted = new ArrayList<>();
-        Marshalling.parse(
-                request.toByteString().newInput(),
-                new Methods.Method<>("", request, true, true, call -> any -> {}),
-                counted::add);
-        assertTrue(counted.get(0) >= 10_000 * 20);
-    }
-
-    /** Returns the call that takes the rest of this connection's memory. */
-    private ClientCall<?, ?> leaveRoomFor(int bytes) {
-        ClientCall<?, ?> unanswered = begin("Wait", new byte[0], new CompletableFuture<>());
-        Call call = waiting.join();
-        port.thread().submit(() -> call.hold(GrpcServer.MAX_HELD / 2 - bytes)).syncUninterruptibly();
-        return unanswered;
     }
 
     @Test
@@ -318,20 +302,5 @@ class GrpcPortTest {
             }
         });
         assertEquals(Code.OK, echo(new byte[0]));
-    }
-
-    @Test
-    void aConnectionThatHoldsTooMuchMemoryIsRefusedAndOthersAreNot() {
-        ClientCall<?, ?> unanswered = leaveRoomFor(PART.getSerializedSize());
-        assertEquals(Code.RESOURCE_EXHAUSTED, echo(PART.toByteArray()));
-
-        ManagedChannel greedy = channel;
-        channel = connect();
-        assertEquals(Code.OK, echo(PART.toByteArray()));
-        channel.shutdownNow();
-
-        channel = greedy;
-        unanswered.cancel("gives up", null);
-        Await.until("there is room again", () -> echo(PART.toByteArray()) == Code.OK);
     }
 }

@@ -9,9 +9,6 @@ import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Status.Code;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -69,15 +66,6 @@ class JsonMessagesTest {
         assertEquals(
                 "{\"responses\":[{\"response_txn\":".repeat(60) + "{}" + "}]}".repeat(60),
                 new JsonMessages(Schema.method("etcdserverpb.KV/Txn")).response(deep));
-    }
-
-    @Test
-    void anAnswerTakesNoMoreMemoryThanIsCounted() {
-        String text = "a\u00e9\u20ac\ud83d\ude00";
-        ByteBuf buffer = JsonConnection.utf8(UnpooledByteBufAllocator.DEFAULT, text);
-        assertEquals(text, buffer.toString(StandardCharsets.UTF_8));
-        assertEquals(10, buffer.capacity());
-        buffer.release();
     }
 
     @Test

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.Races;
 import dev.quorate.server.peers.Introduction;
-import dev.quorate.server.replica.Configuration;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Turns;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ public class MembershipRaceTest {
             new Class<?>[] {ServerConnections.class},
             (proxy, method, arguments) -> null);
 
-    private final Mailbox<Input> mailbox = new Mailbox<>(10, Input::bytes);
+    private final Mailbox<Input> mailbox = new Mailbox<>(10, 64 << 20, Input::bytes);
     private final Membership membership =
             new Membership(ONE, false, FOUNDED, Optional.of(FOUNDED), SILENT, roster -> {}, Runnable::run, mailbox);
 

@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
-import dev.quorate.server.replica.Configuration;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.Service;
 import dev.quorate.server.replica.Turns;
 import dev.quorate.server.storage.DiskFullException;
 import dev.quorate.server.storage.NoSpaceException;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -56,7 +56,7 @@ class MembershipTest {
             silent,
             roster -> {},
             Runnable::run,
-            new Mailbox<>(10, Input::bytes));
+            new Mailbox<>(10, 64 << 20, Input::bytes));
 
     @Test
     void aServerThatAnotherOneHasAdmittedIsNoApplicantAnyMore() {
@@ -81,7 +81,7 @@ class MembershipTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void withTlsARemovedServerCannotDeceiveANewOne(boolean isListed) {
-        Mailbox<Input> mailbox = new Mailbox<>(10, Input::bytes);
+        Mailbox<Input> mailbox = new Mailbox<>(10, 64 << 20, Input::bytes);
         Roster own = new Roster(
                 isListed ? FOUNDED.founders() : Set.of(ONE, THREE), Map.of(THREE, new Member(0, NEW_FOLDER, "c:1", 0)));
         Membership three =
@@ -151,7 +151,7 @@ class MembershipTest {
 
     @Test
     void aRemovalCountsAlthoughNoRosterCanBeSavedAndNoMessageIsTaken() {
-        Mailbox<Input> mailbox = new Mailbox<>(10, Input::bytes);
+        Mailbox<Input> mailbox = new Mailbox<>(10, 64 << 20, Input::bytes);
         Membership sick =
                 new Membership(ONE, true, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, task -> {}, mailbox);
         Roster other = FOUNDED.with(new NodeId("4"), new Member(2, 4, "d:1", Member.NEW_NODE));
@@ -231,7 +231,7 @@ class MembershipTest {
                     }
                 },
                 Runnable::run,
-                new Mailbox<>(10, Input::bytes));
+                new Mailbox<>(10, 64 << 20, Input::bytes));
         server.introduced(THREE, new Introduction(3, 1, "moved:1"));
         server.turn(0);
         assertEquals(FOUNDED, server.roster());
@@ -301,7 +301,7 @@ class MembershipTest {
                     throw new DiskFullException("no space", new NoSpaceException("no space"));
                 },
                 Runnable::run,
-                new Mailbox<>(10, Input::bytes));
+                new Mailbox<>(10, 64 << 20, Input::bytes));
         hear(
                 full,
                 new Notice(TWO, FOUNDED.with(THREE, FOUNDED.members().get(THREE).removed()), 1, false, false));
@@ -347,7 +347,7 @@ class MembershipTest {
                 silent,
                 roster -> {},
                 Runnable::run,
-                new Mailbox<>(10, Input::bytes));
+                new Mailbox<>(10, 64 << 20, Input::bytes));
         three.refused(TWO, new Refusal(Refusal.Reason.FOLDER, Refusals.otherData(THREE)));
         hear(three, new Notice(ONE, FOUNDED, 1, false, false));
         assertTrue(three.trouble().contains("empty its data folder once more"), three.trouble());
@@ -364,7 +364,7 @@ class MembershipTest {
                 silent,
                 roster -> {},
                 writes::add,
-                new Mailbox<>(10, Input::bytes));
+                new Mailbox<>(10, 64 << 20, Input::bytes));
         Roster next = FOUNDED.with(THREE, new Member(2, NEW_FOLDER, "c:1", 0));
         hear(slow, new Notice(TWO, next, 1, false, false));
         slow.turn(2 * Membership.SILENT_MICROS);

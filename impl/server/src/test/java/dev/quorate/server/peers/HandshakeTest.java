@@ -11,6 +11,7 @@ import static dev.quorate.server.peers.Nodes.with;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.server.net.Printable;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -5,6 +5,8 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.grpc.GrpcServer;
 import dev.quorate.server.grpc.Methods;
+import dev.quorate.server.limits.Budget;
+import dev.quorate.server.net.Tls;
 import dev.quorate.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +34,8 @@ final class Nodes {
         Methods methods = new Methods()
                 .add(Connector.METHOD, BytesValue.getDefaultInstance(), (request, call) -> call.reply(request));
         try {
-            return new GrpcServer(methods, 1 << 20, Optional.empty(), (method, succeeded, nanos) -> {});
+            return new GrpcServer(
+                    methods, Budget.WITHOUT_QUOTA, 1 << 20, Optional.empty(), (method, succeeded, nanos) -> {});
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package dev.quorate.server.peers;
 
+import dev.quorate.server.net.TlsContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -40,7 +41,7 @@ final class RawTls implements AutoCloseable {
     }
 
     Refusal hello(Hello hello) {
-        NettyChannels.send(channel, hello.frame());
+        hello.frame().send(channel);
         Frame frame = answer.orTimeout(10, TimeUnit.SECONDS).join();
         if (frame.type() != FrameType.REFUSAL) {
             throw new AssertionError("expected a refusal, found " + frame.type());

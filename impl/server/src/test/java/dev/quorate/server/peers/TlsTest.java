@@ -13,29 +13,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.base.Throwables;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
+import dev.quorate.server.net.Printable;
+import dev.quorate.server.net.Tls;
+import dev.quorate.server.net.TlsContext;
 import dev.quorate.server.peers.TestAuthority.Purpose;
 import dev.quorate.testing.Await;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.DecoderException;
-import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
-import javax.crypto.Cipher;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,99 +145,6 @@ class TlsTest {
         try (Transport n2 = open(N2, nowhere(), tls(ours, "2"), two);
                 Connector connector = connector(mixed(ours, ours.resolve("poser"), "1"))) {
             assertEquals("a client's payload", echo(connector, n2, "a client's payload"));
-        }
-    }
-
-    @Test
-    void aClientMaySendDataWithoutEndButNotKeyUpdates() throws IOException {
-        EmbeddedChannel server = new EmbeddedChannel();
-        EmbeddedChannel client = new EmbeddedChannel();
-        SslHandler asking = shakeHands(server, client);
-        for (int i = 0; i < 2000; i++) {
-            client.writeOutbound(Unpooled.wrappedBuffer(new byte[i % 100 == 0 ? 50_000 : 1]));
-            carry(client, server);
-            assertTrue(server.releaseInbound());
-        }
-        AtomicInteger updates = new AtomicInteger();
-        DecoderException refusal = assertThrows(DecoderException.class, () -> {
-            while (server.isOpen() && updates.incrementAndGet() < 1000) {
-                asking.engine().beginHandshake();
-                client.flush();
-                carry(client, server);
-            }
-        });
-        // It comes from within the JDK's work on a record, which may hold thousands more.
-        assertEquals("too many key updates", Throwables.getRootCause(refusal).getMessage());
-        assertTrue(updates.get() > 8 && !server.isOpen(), updates + " updates");
-    }
-
-    @Test
-    void theKeyUpdatesThatThisSideAsksForDoNotCount() throws GeneralSecurityException {
-        KeyLimit limit = new KeyLimit();
-        try {
-            for (int i = 0; i < 400; i++) {
-                limit.begin();
-                Cipher.getInstance("AES/GCM/NoPadding");
-                // First come the records with data that were on their way, and then an answer for each.
-                if (i < 200) {
-                    assertTrue(limit.excuse());
-                }
-            }
-        } finally {
-            limit.end();
-        }
-        assertFalse(limit.isExceeded());
-    }
-
-    @Test
-    void theKeyUpdatesThatThisSideAsksForMustBeAnswered() throws GeneralSecurityException {
-        KeyLimit limit = new KeyLimit();
-        try {
-            for (int i = 0; i < 60_000 && !limit.isExceeded(); i++) {
-                limit.begin();
-                Cipher.getInstance("AES/GCM/NoPadding");
-                limit.excuse();
-            }
-        } finally {
-            limit.end();
-        }
-        assertTrue(limit.isExceeded());
-    }
-
-    @Test
-    void nothingPilesUpAfterAClientHasEndedTls() throws IOException {
-        EmbeddedChannel server = new EmbeddedChannel();
-        EmbeddedChannel client = new EmbeddedChannel();
-        shakeHands(server, client).closeOutbound().syncUninterruptibly();
-        carry(client, server);
-        server.pipeline().fireChannelRead(Unpooled.wrappedBuffer(HexFormat.of().parseHex("170303000100")));
-        assertFalse(server.isOpen());
-    }
-
-    private SslHandler shakeHands(EmbeddedChannel server, EmbeddedChannel client) throws IOException {
-        SslHandler asking = new TlsContext(tls(ours, "client"), Optional.empty()).dialler(client, Duration.ZERO);
-        server.pipeline().addLast(new TlsContext(tls(ours, "1"), Optional.empty()).acceptor(server, Duration.ZERO));
-        client.pipeline().addLast(asking);
-        for (int i = 0; i < 3; i++) {
-            carry(client, server);
-            carry(server, client);
-        }
-        assertTrue(asking.handshakeFuture().isSuccess());
-        return asking;
-    }
-
-    @Test
-    void aStrangerCannotSendWarningsWithoutEnd() throws IOException {
-        EmbeddedChannel server = new EmbeddedChannel();
-        server.pipeline().addLast(new TlsContext(tls(ours, "1"), Optional.empty()).acceptor(server, Duration.ZERO));
-        String userCanceled = "1503030002015a";
-        server.pipeline().fireChannelRead(Unpooled.wrappedBuffer(HexFormat.of().parseHex(userCanceled.repeat(200))));
-        assertFalse(server.isOpen());
-    }
-
-    private static void carry(EmbeddedChannel from, EmbeddedChannel to) {
-        while (to.isOpen() && !from.outboundMessages().isEmpty()) {
-            to.writeInbound(from.outboundMessages().remove());
         }
     }
 

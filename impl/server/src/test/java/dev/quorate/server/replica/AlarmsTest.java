@@ -15,6 +15,10 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.replica.Replicas.Running;
+import dev.quorate.server.snapshots.SnapshotFile;
+import dev.quorate.server.storage.ClusterIdentity;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,9 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AlarmsTest {
     private static final long SECOND = Replicas.SECOND;
     private static final int VALUE = 10_000;
-    private static final Replica.Options OPTIONS = new Replica.Options(64, 4 << 20, 1000, 1000, 20, 100);
+    private static final ReplicaOptions OPTIONS = new ReplicaOptions(64, 4 << 20, 1000, 1000, 20, 100);
 
-    private static Replicas cluster(TestAdapters engines, Replica.Options options) {
+    private static Replicas cluster(TestAdapters engines, ReplicaOptions options) {
         return new Replicas(engines, options, 1);
     }
 
@@ -112,7 +116,8 @@ class AlarmsTest {
                 .state();
         one.machine.restore(
                 one.machine.applied(),
-                new SnapshotFile<>(new SnapshotFile.Header(one.machine.applied(), wrong.summary()), wrong));
+                new SnapshotFile<>(
+                        new SnapshotFile.Header(one.machine.applied(), wrong.summary(), ClusterIdentity.NONE), wrong));
     }
 
     @ParameterizedTest
@@ -125,7 +130,7 @@ class AlarmsTest {
             Running wrong = cluster.all().get(2);
             NodeId id = cluster.id(wrong);
             corrupt(wrong);
-            String message = assertThrows(StateComparison.WrongStateException.class, () -> cluster.pass(12 * SECOND))
+            String message = assertThrows(CannotContinueException.class, () -> cluster.pass(12 * SECOND))
                     .getMessage();
             assertTrue(message.contains("its state is wrong: at log index"), message);
             cluster.stop(id);
@@ -234,7 +239,7 @@ class AlarmsTest {
     @ParameterizedTest
     @EnumSource
     void aFollowerTakesNoMoreThanItCanApply(TestAdapters protocol) {
-        Replica.Options options = new Replica.Options(4096, 64 << 10, 20_000, 250_000, 20_000, 1000).withApplied(1);
+        ReplicaOptions options = new ReplicaOptions(4096, 64 << 10, 20_000, 250_000, 20_000, 1000).withApplied(1);
         try (Replicas cluster = new Replicas(protocol, options, 1)) {
             cluster.leader();
             cluster.pass(Replicas.SECOND);
@@ -263,7 +268,7 @@ class AlarmsTest {
     @ParameterizedTest
     @ValueSource(longs = {100, 2000})
     void theQuotaOfTheMajorityCounts(long odd) {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(400 << 20), 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT.withQuota(400 << 20), 1)) {
             NodeId one = TestAdapters.NODES.get(0);
             cluster.quotas.put(one, odd << 20);
             cluster.restart(one, cluster.disk(one));
@@ -280,29 +285,8 @@ class AlarmsTest {
     }
 
     @Test
-    void theOpenWritesOfALargerServerMustFitIntoTheOthers() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(256 << 20), 1)) {
-            NodeId larger = TestAdapters.NODES.get(0);
-            cluster.quotas.put(larger, 4L << 30);
-            cluster.restart(larger, cluster.disk(larger));
-            cluster.pass(2 * StateComparison.EVERY_MICROS);
-            assertTrue(cluster.at(larger).quota.hasRoom(48 << 20));
-            assertFalse(cluster.at(larger).quota.hasRoom(100 << 20));
-        }
-    }
-
-    @Test
-    void learnersTakeTheirSharesOfTheOpenWrites() {
-        NodeId self = TestAdapters.NODES.get(0);
-        ClusterQuota quota = new ClusterQuota(self, 256 << 20, () -> Set.copyOf(TestAdapters.NODES), () -> 6);
-        quota.beginRound();
-        assertTrue(quota.hasRoom(24 << 20));
-        assertFalse(quota.hasRoom(48 << 20));
-    }
-
-    @Test
     void aLargerServerHeedsASmallerOneRightAfterItsStart() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(400), 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT.withQuota(400), 1)) {
             NodeId larger = TestAdapters.NODES.get(0);
             cluster.stop(larger);
             cluster.stop(TestAdapters.NODES.get(1));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request.DeleteRange;
+import dev.quorate.server.turns.Input;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -53,10 +54,10 @@ class CatchUpProperties {
             boolean reads,
             boolean isNeeded) {
 
-        Replica.Options options() {
-            Replica.Options usual = Replica.Options.DEFAULT;
+        ReplicaOptions options() {
+            ReplicaOptions usual = ReplicaOptions.DEFAULT;
             int entries = bandwidth / 256 * logSeconds;
-            return new Replica.Options(
+            return new ReplicaOptions(
                             usual.turn(), usual.turnBytes(), usual.waiting(), entries, entries / 10, usual.pieceBytes())
                     .withQuota(1L << 30);
         }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.Input.Priority;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Input.Priority;
+import dev.quorate.server.turns.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,7 +20,7 @@ class ClientRequestsTest {
     /** In any other order, the oldest write of a session could wait for ever behind later ones, which have no effect without it. */
     @Test
     void commandsWithoutRoomWaitAndAreAppliedOnceInTheOrderInWhichTheyCame() {
-        Replica.Options limits = new Replica.Options(1000, 1 << 10, 100, 10_000, 10, 1000);
+        ReplicaOptions limits = new ReplicaOptions(1000, 1 << 10, 100, 10_000, 10, 1000);
         try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, limits, 1)) {
             Replicas.Running leader = cluster.leader();
             List<Command> commands = IntStream.range(0, 300)
@@ -34,7 +36,7 @@ class ClientRequestsTest {
     @ParameterizedTest
     @CsvSource({"2, 1100000", "300, 1"})
     void urgentCommandsDoNotStarveTheOthers(int leases, int bytes) {
-        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, ReplicaOptions.DEFAULT, 1)) {
             Replicas.Running leader = cluster.leader();
             cluster.delayLinks(60_000);
             for (int look = 0; look < 30; look++) {
@@ -53,7 +55,7 @@ class ClientRequestsTest {
 
     @Test
     void largeCommandsDoNotStarveTheUrgentOnes() {
-        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, ReplicaOptions.DEFAULT, 1)) {
             Replicas.Running leader = cluster.leader();
             cluster.delayLinks(95_000);
             for (int i = 0; i < 20; i++) {
@@ -69,7 +71,7 @@ class ClientRequestsTest {
 
     @Test
     void decisionsDoNotWaitForTheNextTerm() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT, 1)) {
             Input decision = new Input.Submit(cluster.put("old", "x"), Priority.URGENT);
             cluster.all().forEach(one -> one.replica.mailbox().offer(decision));
             cluster.apply(cluster.put("new", "x"));
@@ -94,7 +96,7 @@ class ClientRequestsTest {
 
     @Test
     void aLeaderThatCannotHandOverDoesNotDenyThatItLeads() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT, 1)) {
             Replicas.Running leader = cluster.leader();
             List<Reply> replies = new ArrayList<>();
             for (NodeId to : List.of(cluster.id(leader), new NodeId("9"))) {

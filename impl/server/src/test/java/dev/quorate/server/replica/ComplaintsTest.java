@@ -3,6 +3,7 @@ package dev.quorate.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.snapshots.SnapshotScrubber;
 import dev.quorate.server.storage.DiskFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -171,8 +172,8 @@ class DamagedSnapshotProperties {
         };
     }
 
-    private static Replica.Options options(int kept) {
-        return new Replica.Options(64, 1 << 16, 1000, 40, kept, 200);
+    private static ReplicaOptions options(int kept) {
+        return new ReplicaOptions(64, 1 << 16, 1000, 40, kept, 200);
     }
 
     private static void writeAndDamage(Replicas cluster, NodeId owner, Damage damage, long seed) {

@@ -7,6 +7,7 @@ import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
+import dev.quorate.server.turns.Input;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
@@ -23,7 +24,7 @@ class FailoverProperties {
     @Property(tries = 4, seed = "1", shrinking = ShrinkingMode.OFF)
     void writesSucceedAgain(@ForAll TestAdapters protocol, @ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);
-        try (Replicas cluster = new Replicas(protocol, Replica.Options.DEFAULT, seed)) {
+        try (Replicas cluster = new Replicas(protocol, ReplicaOptions.DEFAULT, seed)) {
             writeLargeCommands(cluster, random);
             NodeId leader = cluster.id(cluster.leader());
             cluster.limitLinks(12_500_000);
@@ -58,7 +59,7 @@ class FailoverProperties {
     void aMajorityThatIsUpToDateWaitsForNoSnapshot(@ForAll TestAdapters protocol, @ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);
         try (Replicas cluster =
-                new Replicas(protocol, new Replica.Options(4096, 4 << 20, 20_000, 3000, 50, 200), seed)) {
+                new Replicas(protocol, new ReplicaOptions(4096, 4 << 20, 20_000, 3000, 50, 200), seed)) {
             String value = "x".repeat(10_000);
             for (int i = 0; i < 25; i++) {
                 cluster.apply(cluster.put("k" + i, value));
@@ -96,7 +97,7 @@ class FailoverProperties {
     @Property(tries = 20, shrinking = ShrinkingMode.OFF)
     void requestsToHandOverToADeadServerDoNotStopWrites(@ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, seed)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT, seed)) {
             cluster.apply(cluster.put("first", "x"));
             Replicas.Running leader = cluster.leader();
             NodeId dead = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(leader)) == 0 ? 1 : 0);

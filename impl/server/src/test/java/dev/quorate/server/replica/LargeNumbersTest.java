@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.replica.Replicas.Running;
+import dev.quorate.server.turns.Reply;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ class LargeNumbersTest {
     }
 
     private static Replicas justBelow(long end, TestAdapters engine) {
-        return new Replicas(engine, new Replica.Options(64, 1 << 20, 100, 20, 2, 1 << 10).withHeadStart(end - 4), 1);
+        return new Replicas(engine, new ReplicaOptions(64, 1 << 20, 100, 20, 2, 1 << 10).withHeadStart(end - 4), 1);
     }
 
     @ParameterizedTest

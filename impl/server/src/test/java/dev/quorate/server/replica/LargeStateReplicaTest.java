@@ -11,15 +11,14 @@ import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
 import dev.quorate.server.storage.DiskException;
+import dev.quorate.server.turns.Input;
 import dev.quorate.server.wire.Encoder;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -32,11 +31,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 class LargeStateReplicaTest {
     private static final int PIECE = 4_000;
-    private static final int MEMORY = 1_000_000;
-    private static final int QUOTA = MEMORY * 5 / 12;
+    private static final int LOG_BYTES = 500_000;
 
     /** Logs are compacted after 50 to 100 entries, or when they have a quarter of the size of the state. */
-    private static final Replica.Options OPTIONS = new Replica.Options(64, 4 << 20, 100, 100, 20, PIECE);
+    private static final ReplicaOptions OPTIONS = new ReplicaOptions(64, 4 << 20, 100, 100, 20, PIECE);
+
+    private static final ReplicaOptions LIMITED = OPTIONS.withQuota(LOG_BYTES);
 
     private static final String VALUE = "v".repeat(1_000);
 
@@ -127,7 +127,8 @@ class LargeStateReplicaTest {
     void aSnapshotIsWrittenAtFullSpeedWhenTheLogGrowsFast() {
         try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS, 1)) {
             Replicas.Running leader = cluster.leader();
-            List<Runnable> begun = cluster.delayTasks();
+            List<Runnable> begun = new ArrayList<>();
+            leader.background = begun::add;
             while (begun.isEmpty()) {
                 cluster.apply(cluster.put("k", "v"));
             }
@@ -136,9 +137,21 @@ class LargeStateReplicaTest {
                 cluster.apply(cluster.put("k", "v"));
             }
             assertTrue(leader.hurries);
-            cluster.continueTasks();
+            begun.removeFirst().run();
             cluster.apply(cluster.put("k", "v"));
             assertFalse(leader.hurries);
+        }
+    }
+
+    @Test
+    void replicasWithALargeStateTakeTheirSnapshotsAtDifferentTimes() {
+        try (Replicas cluster = withKeys(TestAdapters.RAFT, OPTIONS, 1_000)) {
+            assertEquals(
+                    3,
+                    cluster.all().stream()
+                            .map(one -> one.replica.status().snapshotIndex())
+                            .distinct()
+                            .count());
         }
     }
 
@@ -173,7 +186,7 @@ class LargeStateReplicaTest {
 
     private static void whileAFollowerBuildsItsState(
             TestAdapters engines, BiConsumer<Replicas, Replicas.Running> meanwhile) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(QUOTA), 1)) {
+        try (Replicas cluster = new Replicas(engines, LIMITED, 1)) {
             NodeId late = follower(cluster);
             cluster.stop(late);
             while (cluster.leader().replica.status().snapshotIndex() < 1000) {
@@ -199,7 +212,7 @@ class LargeStateReplicaTest {
     @Test
     void writesKeepPaceWithASlowSnapshot() {
         int keys = 4_000;
-        Replica.Options shortTurns = new Replica.Options(64, 1 << 16, 100, 100, 20, PIECE);
+        ReplicaOptions shortTurns = new ReplicaOptions(64, 1 << 16, 100, 100, 20, PIECE);
         try (Replicas cluster = withKeys(TestAdapters.RAFT, shortTurns, keys)) {
             Replicas.Running leader = cluster.leader();
             IntSupplier burst = () -> {
@@ -222,50 +235,7 @@ class LargeStateReplicaTest {
         }
     }
 
-    /** Once, it called its disk sick and fell silent, which stopped the cluster for 2 s. */
-    @Tag("full")
-    @ParameterizedTest
-    @EnumSource
-    void aNeededFollowerWithASlowerSnapshotSlowsTheClientsDown(TestAdapters engines) {
-        int keys = 4_000;
-        long bytes = (long) keys * VALUE.length();
-        Replica.Options options = new Replica.Options(64, 1 << 16, 100, 100, 20, PIECE).withMemory(5 * bytes / 2);
-        try (Replicas cluster = withKeys(engines, options, keys)) {
-            Replicas.Running leader = cluster.leader();
-            NodeId down = follower(cluster);
-            cluster.stop(down);
-            Replicas.Running slow = cluster.all().stream()
-                    .filter(one -> one != leader)
-                    .findAny()
-                    .orElseThrow();
-            Request deletion = new Request.DeleteRange(KeyRange.of(VALUE), false);
-            BooleanSupplier write = () -> cluster.ask(leader, cluster.command(deletion), Replicas.SECOND / 10);
-            List<Runnable> tasks = new ArrayList<>();
-            slow.background = tasks::add;
-            List<Integer> bursts = new ArrayList<>();
-            slow.beforePiece = () -> {
-                int writes = 0;
-                // Even the fastest clients need some time to fill the memory.
-                while (writes < keys / 40 && write.getAsBoolean()) {
-                    writes++;
-                }
-                bursts.add(writes);
-                assertEquals(List.of(), slow.replica.status().alarms(), bursts::toString);
-            };
-
-            while (bursts.isEmpty()) {
-                assertTrue(write.getAsBoolean());
-                if (!tasks.isEmpty()) {
-                    tasks.remove(0).run();
-                }
-            }
-
-            assertTrue(write.getAsBoolean(), bursts::toString);
-            assertTrue(bursts.getLast() < keys / 40, bursts::toString);
-        }
-    }
-
-    private static Replicas withKeys(TestAdapters engines, Replica.Options options, int keys) {
+    private static Replicas withKeys(TestAdapters engines, ReplicaOptions options, int keys) {
         Replicas cluster = new Replicas(engines, options, 1);
         for (int i = 0; i < keys; i++) {
             cluster.apply(cluster.put("k" + i, VALUE));
@@ -317,42 +287,38 @@ class LargeStateReplicaTest {
         return seen;
     }
 
-    /** Only a leader can slow the clients down. A restart may load a state that was deleted, so a full one must still fit. */
+    /** Only a leader can slow the clients down. */
     @Tag("full")
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItWritesASnapshot(TestAdapters engines) {
-        Map.of(Long.MAX_VALUE, 1.0, (long) QUOTA, 0.5).forEach((quota, share) -> {
-            try (Replicas cluster =
-                    new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(quota), 1)) {
-                Replicas.Running slow = cluster.at(follower(cluster));
-                List<Runnable> tasks = new ArrayList<>();
-                slow.background = tasks::add;
-                assertLogFitsIntoMemory(cluster, slow, share);
-                assertCatchesUp(cluster, slow, tasks);
-            }
-        });
+        try (Replicas cluster = new Replicas(engines, LIMITED, 1)) {
+            Replicas.Running slow = cluster.at(follower(cluster));
+            List<Runnable> tasks = new ArrayList<>();
+            slow.background = tasks::add;
+            assertLogKeepsToItsBudget(cluster, slow);
+            assertCatchesUp(cluster, slow, tasks);
+        }
     }
 
     @Tag("full")
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItLoadsASnapshot(TestAdapters engines) {
-        // The new state may need the other half, although the old one is empty.
-        whileAFollowerBuildsItsState(engines, (cluster, slow) -> assertLogFitsIntoMemory(cluster, slow, 0.5));
+        whileAFollowerBuildsItsState(engines, LargeStateReplicaTest::assertLogKeepsToItsBudget);
     }
 
-    /** Once, it ran out of heap: the checkpoint kept entries that were compacted, and no longer counted. */
+    /** A checkpoint keeps its entries in memory, even if the log is compacted meanwhile. */
     @ParameterizedTest
     @EnumSource
     void theLogOfASlowCheckpointCounts(TestAdapters engines) {
 
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
+        try (Replicas cluster = new Replicas(engines, LIMITED, 1)) {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             List<Runnable> checkpoints = new ArrayList<>();
             slow.background = task -> (isCheckpoint() ? checkpoints : tasks).add(task);
-            lengthenLog(cluster, 28);
+            lengthenLog(cluster, 14);
             for (int i = 0; i < 4; i++) {
                 lengthenLog(cluster, 1);
                 cluster.pass(Replicas.SECOND / 10);
@@ -364,62 +330,22 @@ class LargeStateReplicaTest {
             assertEquals(List.of(), slow.replica.status().alarms());
 
             lengthenLog(cluster, 28);
-            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
+            assertTrue(slow.replica.status().alarms().toString().contains("wait for a snapshot"));
             tasks.addAll(checkpoints);
             assertCatchesUp(cluster, slow, tasks);
         }
     }
 
-    /** These commands take a 50th of the memory each, but add nothing to the state. */
+    /** These commands take a 25th of the log's budget each, but add nothing to the state. */
     private static void lengthenLog(Replicas cluster, int commands) {
-        Request deletion = new Request.DeleteRange(KeyRange.of("k".repeat(MEMORY / 50)), false);
+        Request deletion = new Request.DeleteRange(KeyRange.of("k".repeat(LOG_BYTES / 25)), false);
         IntStream.range(0, commands).forEach(i -> cluster.apply(cluster.command(deletion)));
-    }
-
-    @Test
-    void aDroppedStateReturnsIfTheNextLeaderSendsNoSnapshot() {
-        try (Replicas cluster = withKeys(TestAdapters.ZAB, OPTIONS, 800)) {
-            Replicas.Running leader = cluster.leader();
-            NodeId late = follower(cluster);
-            cluster.options = OPTIONS.withMemory(MEMORY);
-            cluster.restart(late, cluster.disk(late));
-            Replicas.Running slow = cluster.at(late);
-            assertTrue(cluster.until(() -> slow.value("k799").isPresent(), 20 * Replicas.SECOND));
-            cluster.isolate(late);
-            // The third one keeps its log.
-            NodeId third = TestAdapters.NODES.stream()
-                    .filter(id -> !id.equals(late) && !id.equals(cluster.id(leader)))
-                    .findAny()
-                    .orElseThrow();
-            cluster.at(third).background = task -> {};
-            while (leader.replica.status().snapshotIndex()
-                    <= slow.replica.status().lastIndex()) {
-                cluster.apply(cluster.put("k", VALUE));
-            }
-            cluster.limitLinks(MEMORY);
-            cluster.pass(5 * Replicas.SECOND);
-            cluster.heal();
-            assertTrue(cluster.until(slow.machine::isLoading, 20 * Replicas.SECOND));
-            long snapshot = slow.replica.status().snapshotIndex();
-            assertTrue(snapshot < slow.machine.applied(), "it has its own log");
-
-            List<Runnable> tasks = new ArrayList<>();
-            slow.background = tasks::add;
-            cluster.stop(cluster.id(leader));
-            cluster.options = Replica.Options.DEFAULT;
-            cluster.restart(third, cluster.disk(third));
-            cluster.apply(cluster.put("k", "without its state"));
-            assertTrue(slow.machine.isLoading());
-            assertEquals(snapshot, slow.replica.status().snapshotIndex());
-            assertCatchesUp(cluster, slow, tasks);
-            assertEquals(cluster.leader().machine.summary(), slow.machine.summary());
-        }
     }
 
     @Tag("full")
     @Test
     void aNeededFollowerOfZabTakesALogThatIsLongerThanItsOwnCap() {
-        try (Replicas cluster = new Replicas(TestAdapters.ZAB, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.ZAB, ReplicaOptions.DEFAULT, 1)) {
             NodeId late = follower(cluster);
             cluster.stop(late);
             // Several bursts.
@@ -427,30 +353,11 @@ class LargeStateReplicaTest {
             lengthenLog(cluster, 40 * scale);
             Replicas.Running leader = cluster.leader();
             cluster.all().stream().filter(one -> one != leader).map(cluster::id).forEach(cluster::stop);
-            cluster.limitLinks(10L * scale * MEMORY);
-            cluster.options = OPTIONS.withMemory((long) scale * MEMORY).withQuota((long) scale * QUOTA);
+            cluster.limitLinks(20L * scale * LOG_BYTES);
+            cluster.options = OPTIONS.withQuota((long) scale * LOG_BYTES / 2);
             cluster.start(late);
 
             cluster.apply(cluster.put("k", "again"));
-        }
-    }
-
-    @Test
-    void aFullLogDoesNotGrowWhileItIsReplayed() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
-            NodeId id = follower(cluster);
-            lengthenLog(cluster, 25);
-            long last = cluster.leader().replica.status().lastIndex();
-            cluster.options = OPTIONS.withMemory(MEMORY).withQuota(QUOTA).withApplied(1);
-            cluster.restart(id, cluster.disk(id));
-            Replicas.Running slow = cluster.at(id);
-            List<Runnable> tasks = new ArrayList<>();
-            slow.background = tasks::add;
-
-            lengthenLog(cluster, 50);
-
-            assertTrue(slow.replica.status().lastIndex() <= last + 2, slow.replica.status()::toString);
-            assertCatchesUp(cluster, slow, tasks);
         }
     }
 
@@ -477,73 +384,13 @@ class LargeStateReplicaTest {
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(Persistence.class.getName())));
     }
 
-    /** The snapshot keeps a state that is deleted, and short commands build another one. */
-    @Test
-    void twoStatesFitIntoMemory() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS.withMemory(MEMORY), 1)) {
-            int keys = 40;
-            for (int i = 0; i < keys; i++) {
-                cluster.apply(cluster.put("k" + i, VALUE.repeat(10)));
-            }
-            Replicas.Running leader = cluster.leader();
-            long old = leader.replica.status().stateBytes();
-            List<Runnable> tasks = new ArrayList<>();
-            leader.background = tasks::add;
-            while (tasks.isEmpty()) {
-                cluster.apply(cluster.command(new Request.DeleteRange(KeyRange.of(VALUE), false)));
-            }
-            cluster.apply(cluster.command(new Request.DeleteRange(new KeyRange("k", "l"), false)));
-            cluster.apply(cluster.put("k", ""));
-            cluster.apply(cluster.command(new Request.Compact(keys + 3)));
-            List<Request.Operation> puts = IntStream.range(0, 100)
-                    .<Request.Operation>mapToObj(i -> Request.Put.of("" + i, ""))
-                    .toList();
-            while (cluster.ask(leader, cluster.command(new Request.Txn(List.of(), puts, List.of())), Replicas.SECOND)) {
-                assertTrue(old + leader.replica.status().stateBytes() < MEMORY);
-            }
-            assertTrue(leader.replica.status().stateBytes() > old / 2, "it has taken what fits");
-            assertCatchesUp(cluster, leader, tasks);
-        }
-    }
-
-    /** No client can be slowed down: the commands are in the log already. */
-    @ParameterizedTest
-    @EnumSource
-    void aReplayWaitsForItsSnapshot(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1)) {
-            for (int i = 0; i < 80; i++) {
-                cluster.apply(cluster.put("k" + i, VALUE.repeat(10)));
-            }
-            cluster.options = OPTIONS.withMemory(MEMORY).withApplied(1);
-            cluster.microsPerEntry = 10_000;
-            cluster.delayTasks();
-            TestAdapters.NODES.forEach(id -> cluster.restart(id, cluster.disk(id)));
-            cluster.pass(20 * Replicas.SECOND);
-            long largest = cluster.all().stream()
-                    .mapToLong(one -> one.machine.bytes())
-                    .max()
-                    .orElseThrow();
-            // The log is as large as the state.
-            assertTrue(largest > MEMORY / 4 && largest < MEMORY / 2, largest + " bytes");
-
-            cluster.continueTasks();
-            assertTrue(cluster.until(
-                    () -> cluster.all().stream()
-                            .allMatch(one -> one.value("k79").isPresent()),
-                    60 * Replicas.SECOND));
-        }
-    }
-
-    private static void assertLogFitsIntoMemory(Replicas cluster, Replicas.Running slow, double share) {
-        int room = 50;
-
+    private static void assertLogKeepsToItsBudget(Replicas cluster, Replicas.Running slow) {
         long start = cluster.leader().replica.status().lastIndex();
         assertTrue(cluster.until(() -> slow.replica.status().lastIndex() >= start, 5 * Replicas.SECOND));
-        lengthenLog(cluster, 2 * room);
+        lengthenLog(cluster, 100);
         ReplicaStatus status = slow.replica.status();
-        // Such long commands leave gaps in the heap.
-        assertTrue(status.lastIndex() - start < share * room * 0.93, status::toString);
-        assertTrue(status.alarms().toString().contains("completes no snapshot"), status::toString);
+        assertTrue(status.lastIndex() - start <= 26, status::toString);
+        assertTrue(status.alarms().toString().contains("wait for a snapshot"), status::toString);
     }
 
     private static void assertCatchesUp(Replicas cluster, Replicas.Running slow, List<Runnable> tasks) {

@@ -38,7 +38,7 @@ class LeftoversTest {
     }
 
     private void start(TestAdapters engines, long seed) {
-        cluster = new Replicas(engines, Replica.Options.DEFAULT, seed, true);
+        cluster = new Replicas(engines, ReplicaOptions.DEFAULT, seed, true);
         TestAdapters.NODES.forEach(this::listen);
         assertTrue(cluster.until(() -> serving.size() == 3, 20 * SECOND));
         cluster.pass(3 * SECOND);

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
 /** A disk in memory, for tests that do not need durable files. */
-final class MemoryDisk implements Disk {
+public final class MemoryDisk implements Disk {
     private final Map<Path, File> files = new ConcurrentSkipListMap<>();
 
     /** Whether each write fails for lack of space. */

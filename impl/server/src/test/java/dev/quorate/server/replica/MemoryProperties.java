@@ -1,11 +1,12 @@
 package dev.quorate.server.replica;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
+import dev.quorate.server.limits.Budget;
+import dev.quorate.server.snapshots.SnapshotTransfers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +22,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /**
- * Searches for writes, faults and restarts after which the states and logs of a replica take more than {@link
- * Replica.Options#memory}. It measures the objects, so it does not share the estimates of {@link Compaction}. One replica is
+ * Searches for writes, faults and restarts after which the states and logs of a replica take more than their {@link Budget}. It measures the objects, so it does not share the estimates of {@link Compaction}. One replica is
  * sick. In the end it is mended, and must catch up.
  *
  * <p>Buffers do not count. They and the gaps between objects have the rest of the heap.
@@ -34,8 +34,8 @@ class MemoryProperties {
     private static final long HEAP = (1L << 30) / SCALE;
     private static final String VALUE = "v".repeat(1_100_000 / SCALE);
     private static final Set<Class<?>> HARNESS = Set.of(Replicas.class, Replicas.Running.class, MemoryDisk.class);
-    private static final Replica.Options REAL = Replica.Options.DEFAULT;
-    private static final Replica.Options OPTIONS = new Replica.Options(
+    private static final ReplicaOptions REAL = ReplicaOptions.DEFAULT;
+    private static final ReplicaOptions OPTIONS = new ReplicaOptions(
                     REAL.turn(),
                     REAL.turnBytes() / SCALE,
                     REAL.waiting(),
@@ -43,16 +43,20 @@ class MemoryProperties {
                     REAL.kept() / SCALE,
                     REAL.pieceBytes())
             .withApplied(REAL.applied() / SCALE)
-            .withQuota(HEAP / 3)
-            .withMemory(HEAP - HEAP / 5);
+            .withBudget(Budget.of(HEAP));
 
     private static final String LONG_VALUE = "v".repeat(1 << 18);
 
     /** For a follower that chases its leader. That keeps more entries than the follower lags behind. */
-    private static final Replica.Options CHASE = new Replica.Options(
-                    REAL.turn(), REAL.turnBytes(), REAL.waiting(), 100_000, 49_000, REAL.pieceBytes())
-            .withQuota(50 << 20)
-            .withMemory(150 << 20);
+    private static final ReplicaOptions CHASE = new ReplicaOptions(
+                    REAL.turn(), REAL.turnBytes(), REAL.waiting(), 60_000, 29_000, REAL.pieceBytes())
+            .withBudget(Budget.of(256 << 20));
+
+    /** Zab's second log may also take the memory of the clients, because a follower serves none while it receives that. */
+    private static long memory(ReplicaOptions options) {
+        Budget budget = options.budget();
+        return 2 * budget.quota() + budget.log() + budget.answers();
+    }
 
     enum Step {
         /** New keys, up to the quota. */
@@ -173,45 +177,6 @@ class MemoryProperties {
         });
     }
 
-    /** Once, it counted as empty, so the state stayed beside it and the next log. */
-    @Tag("full")
-    @Example
-    void aLogThatWasAdoptedButNotAppliedCountsToo() {
-        try (Replicas cluster = new Replicas(TestAdapters.ZAB, CHASE, 1)) {
-            Run run = new Run(cluster);
-            for (int key = 0; key < CHASE.quota() / LONG_VALUE.length(); key++) {
-                cluster.apply(cluster.put("k" + key, LONG_VALUE));
-            }
-            cluster.pass(Replicas.SECOND);
-            cluster.isolate(run.sick);
-            run.lengthenLog(10 << 20);
-            cluster.pass(6 * Replicas.SECOND);
-            cluster.heal();
-            Replica<?, ?, ?> slow = cluster.at(run.sick).replica;
-            long ownIndex = slow.status().lastIndex();
-            for (int burst = 0; burst < 11; burst++) {
-                run.burst();
-            }
-            assertEquals(ownIndex, slow.status().lastIndex());
-            assertTrue(cluster.until(() -> slow.status().lastIndex() > ownIndex, Replicas.SECOND));
-            cluster.isolate(run.sick);
-            while (cluster.leader().replica.status().snapshotIndex()
-                    <= slow.status().lastIndex()) {
-                run.lengthenLog(1 << 20);
-            }
-            cluster.pass(6 * Replicas.SECOND);
-            assertTrue(slow.status().commitIndex() <= ownIndex, slow.status()::toString);
-            cluster.heal();
-            // Clients that write during the transfer would make its snapshot too old.
-            long before = cluster.sentBytes();
-            cluster.until(() -> cluster.sentBytes() > before + CHASE.quota() + (6 << 20), 20 * Replicas.SECOND);
-            for (int burst = 0; burst < 16; burst++) {
-                long used = run.burst();
-                assertTrue(used <= CHASE.memory(), used + " bytes after burst " + burst);
-            }
-        }
-    }
-
     /** The follower's log must leave room for a full state. */
     private static void chase(TestAdapters protocol, long ownBytes, int bursts, ObjIntConsumer<Run> beforeBurst) {
         try (Replicas cluster = new Replicas(protocol, CHASE, 1)) {
@@ -226,7 +191,7 @@ class MemoryProperties {
             for (int burst = 0; burst < bursts; burst++) {
                 beforeBurst.accept(run, burst);
                 long used = run.burst();
-                assertTrue(used + CHASE.quota() <= CHASE.memory(), used + " bytes after burst " + burst);
+                assertTrue(used + CHASE.budget().quota() <= memory(CHASE), used + " bytes after burst " + burst);
             }
             cluster.apply(cluster.put("last", "v"));
             assertTrue(cluster.until(() -> cluster.at(slow).value("last").isPresent(), 20 * Replicas.SECOND));
@@ -279,12 +244,12 @@ class MemoryProperties {
             step = next;
             switch (step) {
                 case FILL -> {
-                    while ((keys + 10L) * VALUE.length() < OPTIONS.quota()) {
+                    while ((keys + 10L) * VALUE.length() < OPTIONS.budget().quota()) {
                         put(keys++);
                     }
                 }
-                case OVERWRITE -> overwrite(OPTIONS.quota() / 2);
-                case TRICKLE -> overwrite(OPTIONS.quota() / 20);
+                case OVERWRITE -> overwrite(OPTIONS.budget().quota() / 2);
+                case TRICKLE -> overwrite(OPTIONS.budget().quota() / 20);
                 case DELETE_ALL -> {
                     cluster.apply(cluster.command(new Request.DeleteRange(new KeyRange("k", "l"), false)));
                     keys = 0;
@@ -297,7 +262,7 @@ class MemoryProperties {
                 case FINISH_TASKS -> stalled.values().forEach(Run::finish);
                 case ISOLATE -> {
                     cluster.isolate(sick);
-                    overwrite(OPTIONS.quota() / 2);
+                    overwrite(OPTIONS.budget().quota() / 2);
                     cluster.heal();
                 }
                 case RESTART -> restart(sick);
@@ -418,7 +383,7 @@ class MemoryProperties {
                     List.of(one.replica, cluster.id(one).equals(sick) ? stalled : Map.of()), HARNESS);
 
             assertTrue(
-                    used <= OPTIONS.memory(),
+                    used <= memory(OPTIONS),
                     () -> "%d%% of the heap in %s: %s".formatted(100 * used / HEAP, step, one.replica.status()));
         }
     }

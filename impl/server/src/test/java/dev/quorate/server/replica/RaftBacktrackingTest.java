@@ -20,7 +20,7 @@ class RaftBacktrackingTest {
     @ParameterizedTest(name = "of {0} terms")
     @ValueSource(ints = {4, 20})
     void aServerThatReturnsWithManyUncommittedEntriesHardlyDelaysWrites(int terms) {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT, 1)) {
             cluster.apply(cluster.put("x", "first"));
             Running leader = cluster.leader();
             NodeId away = cluster.id(leader);

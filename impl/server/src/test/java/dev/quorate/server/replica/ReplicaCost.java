@@ -33,7 +33,7 @@ final class ReplicaCost {
     }
 
     private static void run(String name, TestAdapters engines, String value, int commands) {
-        Replica.Options options = new Replica.Options(4096, 4 << 20, 10_000, 50_000, 5_000, 256 << 10);
+        ReplicaOptions options = new ReplicaOptions(4096, 4 << 20, 10_000, 50_000, 5_000, 256 << 10);
         try (Replicas cluster = new Replicas(engines, options, 1)) {
             new Load(cluster, value).run(name, commands);
         }

@@ -1,5 +1,8 @@
 package dev.quorate.server.replica;
 
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -22,7 +25,7 @@ class ReplicaLoopRaceTest {
 
     /** Turns that never ask for a timer. So a lost wake-up is lost for ever. */
     public static final class Woken implements Turns {
-        private final Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
+        private final Mailbox<Input> mailbox = new Mailbox<>(1, 64 << 20, Input::bytes);
         private final Queue<CompletableFuture<Boolean>> work = new ConcurrentLinkedQueue<>();
 
         public Woken() {

@@ -10,6 +10,8 @@ import dev.quorate.core.NodeId;
 import dev.quorate.etcd.State;
 import dev.quorate.server.peers.TransportLimits;
 import dev.quorate.server.replica.Replicas.Running;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Reply;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,14 +25,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs three replicas with each engine, without threads, sockets or disks. Takes a few seconds. */
 class ReplicaTest {
-    private static final Replica.Options OPTIONS = new Replica.Options(4096, 4 << 20, 10_000, 100_000, 1000, 100);
+    private static final ReplicaOptions OPTIONS = new ReplicaOptions(4096, 4 << 20, 10_000, 100_000, 1000, 100);
 
     /** Small limits, so that logs are compacted often. */
-    private static final Replica.Options SMALL = new Replica.Options(64, 4 << 20, 100, 100, 20, 100);
+    private static final ReplicaOptions SMALL = new ReplicaOptions(64, 4 << 20, 100, 100, 20, 100);
 
     private static final long SECOND = Replicas.SECOND;
 
-    private static Replicas cluster(TestAdapters engines, Replica.Options options) {
+    private static Replicas cluster(TestAdapters engines, ReplicaOptions options) {
         return new Replicas(engines, options, 1);
     }
 
@@ -194,7 +196,7 @@ class ReplicaTest {
     @Test
     void aReadWaitsUntilTheLeaderHasAppliedItsLog() {
         try (Replicas cluster =
-                cluster(TestAdapters.RAFT, new Replica.Options(4096, 4 << 20, 10_000, 1_000_000, 1000, 100))) {
+                cluster(TestAdapters.RAFT, new ReplicaOptions(4096, 4 << 20, 10_000, 1_000_000, 1000, 100))) {
             for (int i = 0; i < 17; i++) {
                 cluster.apply(cluster.put("large", "v".repeat(1 << 20)));
             }
@@ -240,7 +242,7 @@ class ReplicaTest {
     @ParameterizedTest
     @EnumSource
     void longEntriesAreSentInMessagesThatTheNetworkTakes(TestAdapters engines) {
-        try (Replicas cluster = cluster(engines, Replica.Options.DEFAULT)) {
+        try (Replicas cluster = cluster(engines, ReplicaOptions.DEFAULT)) {
             NodeId leader = cluster.id(cluster.leader());
             NodeId away = otherThan(leader);
             cluster.isolate(away);

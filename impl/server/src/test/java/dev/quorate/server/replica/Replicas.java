@@ -12,14 +12,23 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.backup.ClusterKind;
 import dev.quorate.server.etcd.EtcdMachine;
-import dev.quorate.server.replica.Input.Priority;
 import dev.quorate.server.service.Executed;
 import dev.quorate.server.service.ForwardingService;
+import dev.quorate.server.snapshots.Pace;
+import dev.quorate.server.snapshots.SnapshotStore;
+import dev.quorate.server.storage.Bookmark;
 import dev.quorate.server.storage.FolderIdentity;
 import dev.quorate.server.storage.Options;
 import dev.quorate.server.storage.RecordReader;
 import dev.quorate.server.storage.RecordWriter;
 import dev.quorate.server.storage.Storage;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Input.Priority;
+import dev.quorate.server.turns.Mailbox;
+import dev.quorate.server.turns.Network;
+import dev.quorate.server.turns.Reply;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.summary.StateSummary;
@@ -54,7 +63,7 @@ final class Replicas implements AutoCloseable {
     private final TestAdapters engines;
 
     /** For the replicas that start from now on. */
-    Replica.Options options;
+    ReplicaOptions options;
 
     /** Whether the replicas keep ZooKeeper's tree, instead of keys and values. */
     private final boolean tree;
@@ -105,16 +114,6 @@ final class Replicas implements AutoCloseable {
         @Override
         public Applied<S, A> apply(S state, Command command) {
             return machine.apply(state, command);
-        }
-
-        @Override
-        public long revision(S state) {
-            return machine.revision(state);
-        }
-
-        @Override
-        public long droppedBytes(S before, Applied<S, A> after, long shrinkage, long held) {
-            return machine.droppedBytes(before, after, shrinkage, held);
         }
 
         @Override
@@ -173,16 +172,13 @@ final class Replicas implements AutoCloseable {
         Running(NodeId id) {
             this.id = id;
             quota = new ClusterQuota(
-                    id,
-                    quotas.getOrDefault(id, options.quota()),
-                    () -> Set.copyOf(TestAdapters.NODES),
-                    TestAdapters.NODES::size);
+                    id, quotas.getOrDefault(id, options.budget().quota()), () -> Set.copyOf(TestAdapters.NODES));
             Options sizes = new Options(1 << 20, 1 << 16, 1 << 28, random::nextLong);
             ClusterKind kind = new ClusterKind(engines.protocol(), tree ? new TreeMachine() : new EtcdMachine());
             storage = Storage.open(
                     disks.get(id), Path.of("data"), new FolderIdentity("test", id.name(), kind.name()), sizes);
             Mailbox<Input> mailbox = options.mailbox();
-            Replica.Network network = (to, payload) -> send(id, to, payload);
+            Network network = (to, payload) -> send(id, to, payload);
             service = new ForwardingService<>(
                     new TreeMachine(),
                     id,
@@ -191,7 +187,7 @@ final class Replicas implements AutoCloseable {
                     this::status,
                     2000,
                     quota,
-                    options.memory(),
+                    options.budget(),
                     () -> ++lives,
                     () -> now / 1000);
             AppliedState<?, ?> applied = tree ? service.machine() : machine;
@@ -203,10 +199,7 @@ final class Replicas implements AutoCloseable {
         }
 
         private <S, E, M> Replica<S, E, M> replica(
-                ProtocolAdapter<S, E, M> adapter,
-                AppliedState<?, ?> applied,
-                Mailbox<Input> mailbox,
-                Replica.Network network) {
+                ProtocolAdapter<S, E, M> adapter, AppliedState<?, ?> applied, Mailbox<Input> mailbox, Network network) {
             StateComparison comparison = new StateComparison(
                     id,
                     () -> Set.copyOf(TestAdapters.NODES),
@@ -256,6 +249,10 @@ final class Replicas implements AutoCloseable {
             replica.mailbox().offer(new Input.Configure(member, role, status().term(), members));
         }
 
+        void saveBookmark() {
+            storage.saveBookmark(new Bookmark(machine.applied(), machine.cluster()));
+        }
+
         /** Lets the disk write nothing of the log until {@link #continueLog}. */
         void stallLog() {
             unsynced = Optional.of(new ArrayList<>());
@@ -291,11 +288,11 @@ final class Replicas implements AutoCloseable {
         return Optional.of(state.store().get(key)).filter(KeyValue::exists).map(KeyValue::value);
     }
 
-    Replicas(TestAdapters engines, Replica.Options options, long seed) {
+    Replicas(TestAdapters engines, ReplicaOptions options, long seed) {
         this(engines, options, seed, false);
     }
 
-    Replicas(TestAdapters engines, Replica.Options options, long seed, boolean tree) {
+    Replicas(TestAdapters engines, ReplicaOptions options, long seed, boolean tree) {
         this.tree = tree;
         this.engines = engines;
         this.options = options;

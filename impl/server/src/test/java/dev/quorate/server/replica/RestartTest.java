@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class RestartTest {
 
-    private static final Replica.Options USUAL = Replica.Options.DEFAULT;
+    private static final ReplicaOptions USUAL = ReplicaOptions.DEFAULT;
 
     @Tag("full")
     @Test
@@ -39,7 +39,7 @@ class RestartTest {
 
     /** Restarts the leader at the worst moment: the others have just compacted their logs, and it has not. */
     private static boolean needsSnapshot(int kept, int valueBytes) {
-        Replica.Options options = new Replica.Options(
+        ReplicaOptions options = new ReplicaOptions(
                 USUAL.turn(), USUAL.turnBytes(), USUAL.waiting(), 3 * kept, kept, USUAL.pieceBytes());
         try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, options, 1)) {
             Replicas.Running leader = cluster.leader();
@@ -63,7 +63,7 @@ class RestartTest {
     @ParameterizedTest
     @EnumSource
     void aShortLogThatIsSlowToApplyIsCompacted(TestAdapters protocol) {
-        try (Replicas cluster = new Replicas(protocol, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(protocol, ReplicaOptions.DEFAULT, 1)) {
             cluster.leader();
             cluster.microsPerEntry = 10_000;
             for (int i = 0; i < 4500; i++) {

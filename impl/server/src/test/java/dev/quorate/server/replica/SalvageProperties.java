@@ -12,6 +12,8 @@ import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.State;
 import dev.quorate.server.backup.Survivor;
 import dev.quorate.server.etcd.EtcdMachine;
+import dev.quorate.server.snapshots.SnapshotReference;
+import dev.quorate.server.snapshots.SnapshotStore;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFile;
 import dev.quorate.server.storage.FileHeader;
@@ -43,7 +45,7 @@ class SalvageProperties {
     @Property(tries = 4, shrinking = ShrinkingMode.OFF)
     void noIntactSnapshotIsGivenUpForTheLog(@ForAll TestAdapters protocol, @ForAll long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
-        Replica.Options options = new Replica.Options(4096, 4 << 20, 20_000, 40, random.nextInt(5, 20), 256 << 10);
+        ReplicaOptions options = new ReplicaOptions(4096, 4 << 20, 20_000, 40, random.nextInt(5, 20), 256 << 10);
         try (Replicas replicas = new Replicas(protocol, options, seed)) {
             write(replicas, "early", random.nextInt(1, 8));
             NodeId deposed = replicas.id(replicas.leader());
@@ -72,7 +74,7 @@ class SalvageProperties {
     @Property(tries = 4, shrinking = ShrinkingMode.OFF)
     void withoutASnapshotNoOverwrittenEntryIsKept(@ForAll TestAdapters protocol, @ForAll long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
-        try (Replicas replicas = new Replicas(protocol, Replica.Options.DEFAULT, seed)) {
+        try (Replicas replicas = new Replicas(protocol, ReplicaOptions.DEFAULT, seed)) {
             write(replicas, "early", 3);
             NodeId deposed = replicas.id(replicas.leader());
             replicas.isolate(deposed);
@@ -146,7 +148,7 @@ class SalvageProperties {
     /** Only the end of the file shows that a block is in the wrong place. */
     @Property
     void aCheckpointWithExchangedBlocksHidesNoSnapshot(@ForAll TestAdapters protocol) throws IOException {
-        Replica.Options options = new Replica.Options(4096, 4 << 20, 20_000, 4_000, 1_500, 256 << 10);
+        ReplicaOptions options = new ReplicaOptions(4096, 4 << 20, 20_000, 4_000, 1_500, 256 << 10);
         try (Replicas replicas = new Replicas(protocol, options, 1)) {
             for (int i = 0; i < 30; i++) {
                 replicas.apply(replicas.put("k" + i % 4, "v".repeat(70_000)));

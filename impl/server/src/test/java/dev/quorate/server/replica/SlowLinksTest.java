@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request.DeleteRange;
+import dev.quorate.server.limits.Budget;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Input;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,12 +24,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A server that lags behind must catch up, and its link is slow. All times are virtual. */
 @Tag("long")
 class SlowLinksTest {
-    private static final Replica.Options SHORT_LOG = new Replica.Options(4096, 4 << 20, 20_000, 400, 100, 4000);
+    private static final ReplicaOptions SHORT_LOG = new ReplicaOptions(4096, 4 << 20, 20_000, 400, 100, 4000);
 
     @ParameterizedTest
     @EnumSource
     void largeCommandsArrive(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(engines, ReplicaOptions.DEFAULT, 1)) {
             NodeId behind = returnBehind(cluster, 32, 250_000, 1_000_000).get(0);
             assertTrue(cluster.until(() -> cluster.at(behind).value("k31").isPresent(), 60 * SECOND));
         }
@@ -38,7 +41,7 @@ class SlowLinksTest {
     @EnumSource(names = {"RAFT", "ZAB"})
     void copiesOfPiecesDoNotFillTheLink(TestAdapters engines) {
         try (Replicas cluster =
-                new Replicas(engines, new Replica.Options(4096, 4 << 20, 20_000, 4000, 10, 256 << 10), 1)) {
+                new Replicas(engines, new ReplicaOptions(4096, 4 << 20, 20_000, 4000, 10, 256 << 10), 1)) {
             NodeId behind = returnBehind(cluster, 120, 100_000, 400_000).get(0);
             assertTrue(cluster.until(() -> cluster.at(behind).value("k119").isPresent(), 90 * SECOND));
             assertTrue(cluster.at(behind).restored > 0);
@@ -62,8 +65,9 @@ class SlowLinksTest {
     }
 
     @Test
-    void theLogIsKeptOnlyWithinTheQuota() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, SHORT_LOG.withQuota(1_600_000), 1)) {
+    void theLogIsKeptOnlyWithinItsBudget() {
+        try (Replicas cluster =
+                new Replicas(TestAdapters.RAFT, SHORT_LOG.withBudget(Budget.WITHOUT_QUOTA.withLog(700_000)), 1)) {
             returnUnderLoad(cluster);
             for (int i = 0; i < 100; i++) {
                 write(cluster);
@@ -76,7 +80,7 @@ class SlowLinksTest {
     @ParameterizedTest
     @EnumSource
     void aServerThatNeedsOneSnapshotAfterTheOtherDeletesTheOldOnes(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, SHORT_LOG.withQuota(1_600_000), 1)) {
+        try (Replicas cluster = new Replicas(engines, SHORT_LOG.withBudget(Budget.WITHOUT_QUOTA.withLog(700_000)), 1)) {
             MemoryDisk disk = cluster.disks.get(cluster.id(returnUnderLoad(cluster)));
             Set<String> seen = new HashSet<>();
             for (int i = 0; seen.size() < 8; i++) {
@@ -109,7 +113,7 @@ class SlowLinksTest {
     @ParameterizedTest
     @EnumSource(names = "ZAB")
     void messagesDoNotPileUpBeforeAHangingDisk(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(engines, ReplicaOptions.DEFAULT, 1)) {
             cluster.pass(5 * SECOND);
             NodeId hanging =
                     TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(cluster.leader())) == 0 ? 1 : 0);
@@ -119,7 +123,7 @@ class SlowLinksTest {
             }
             List<Input> waiting = new ArrayList<>();
             cluster.at(hanging).replica.mailbox().drain(waiting, Integer.MAX_VALUE);
-            assertTrue(waiting.stream().mapToLong(Input::bytes).sum() < Mailbox.MAX_BYTES + (2 << 20));
+            assertTrue(waiting.stream().mapToLong(Input::bytes).sum() < Budget.WITHOUT_QUOTA.messages() + (2 << 20));
             cluster.resume(hanging);
             cluster.apply(cluster.put("last", "x"));
             assertTrue(cluster.until(() -> cluster.at(hanging).value("last").isPresent(), 20 * SECOND));
@@ -146,7 +150,7 @@ class SlowLinksTest {
 
     @Test
     void aLearnerBecomesAVoterAmongThousandsOfOpenWrites() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT, 1)) {
             Replicas.Running leader = cluster.leader();
             NodeId learner = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(leader)) == 0 ? 1 : 0);
             cluster.pass(SECOND);
@@ -166,7 +170,7 @@ class SlowLinksTest {
 
     @Test
     void roundsOfReadsDoNotCarryABatchAgainAndAgain() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, ReplicaOptions.DEFAULT, 1)) {
             Replicas.Running behind = returnUnderLoad(cluster);
             cluster.limitLinks(10_000_000);
             cluster.delayLinks(50_000);
@@ -183,11 +187,13 @@ class SlowLinksTest {
     @ParameterizedTest
     @EnumSource(names = {"RAFT", "MULTI_PAXOS"})
     void aSnapshotIsNotFetchedOnceTheNextLeaderHasSentTheEntries(TestAdapters engines) {
-        try (Replicas cluster =
-                new Replicas(engines, new Replica.Options(4096, 4 << 20, 20_000, 40_000, 10, 4000), 1)) {
+        try (Replicas cluster = new Replicas(engines, new ReplicaOptions(4096, 4 << 20, 20_000, 40_000, 10, 4000), 1)) {
             NodeId first = cluster.id(cluster.leader());
             NodeId away = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(first) == 0 ? 1 : 0);
-            for (int i = 0; cluster.at(first).replica.status().snapshotIndex() == 0; i++) {
+            for (int i = 0;
+                    cluster.at(first).replica.status().snapshotIndex()
+                            <= cluster.at(away).replica.status().lastIndex();
+                    i++) {
                 cluster.heal();
                 cluster.pass(2 * SECOND);
                 cluster.isolate(away);
@@ -244,7 +250,7 @@ class SlowLinksTest {
     @Test
     void aZabLeaderMissesItsOnlyFollowerWithinFiveSeconds() {
         for (int millis = 2000; millis <= 7000; millis += 1000) {
-            try (Replicas cluster = new Replicas(TestAdapters.ZAB, Replica.Options.DEFAULT, 1)) {
+            try (Replicas cluster = new Replicas(TestAdapters.ZAB, ReplicaOptions.DEFAULT, 1)) {
                 List<NodeId> others = returnBehind(cluster, 10, 100_000, 100_000);
                 cluster.pass(millis * 1000L);
                 assertEquals(

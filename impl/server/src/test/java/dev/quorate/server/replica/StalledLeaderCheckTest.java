@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.LinearizableReads.Rounds;
 import dev.quorate.core.NodeId;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

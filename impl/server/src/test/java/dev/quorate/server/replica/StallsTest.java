@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.server.replica.Replicas.Running;
 import dev.quorate.server.service.ReplicatedService;
+import dev.quorate.server.turns.Input;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Transaction;
@@ -30,7 +31,7 @@ class StallsTest {
     private int writes;
 
     private void start(TestAdapters protocol) {
-        cluster = new Replicas(protocol, Replica.Options.DEFAULT, 1, true);
+        cluster = new Replicas(protocol, ReplicaOptions.DEFAULT, 1, true);
         for (Running server : cluster.all()) {
             server.service.listen(new ReplicatedService.Listener<>() {
                 @Override

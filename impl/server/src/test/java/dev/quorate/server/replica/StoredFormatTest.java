@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,8 +47,8 @@ class StoredFormatTest {
             lines.add("REQUEST " + HEX.formatHex(bytes));
         }
         for (Response response : Samples.of(Response.class)) {
-            byte[] bytes = Wire.write(response);
-            assertEquals(response, Wire.response(bytes));
+            byte[] bytes = Wire.write(new Wire.Answer(response, OptionalLong.empty()));
+            assertEquals(response, Wire.answer(bytes).response());
             lines.add("RESPONSE " + HEX.formatHex(bytes));
         }
         assertEquals(

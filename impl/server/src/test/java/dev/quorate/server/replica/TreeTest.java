@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Three replicas that keep ZooKeeper's tree, with clients at any of them. */
 class TreeTest {
     private static final int TIMEOUT = 4000;
-    private static final Replica.Options OPTIONS = new Replica.Options(100, 1 << 20, 10_000, 200, 20, 1000);
+    private static final ReplicaOptions OPTIONS = new ReplicaOptions(100, 1 << 20, 10_000, 200, 20, 1000);
 
     private static Replicas cluster(TestAdapters engines) {
         return new Replicas(engines, OPTIONS, 1, true);
@@ -148,7 +148,7 @@ class TreeTest {
     @ParameterizedTest
     @EnumSource
     void longWritesAtAFollowerDoNotCutItOff(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1, true)) {
+        try (Replicas cluster = new Replicas(engines, ReplicaOptions.DEFAULT, 1, true)) {
             Port port = new Port(cluster, cluster.at(follower(cluster)));
             Client client = new Client(port);
             cluster.limitLinks(12_500_000);
@@ -165,7 +165,7 @@ class TreeTest {
     @Property(tries = 9, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void lostForwardsCostOneRepetitionOfTheOpenWrites(@ForAll TestAdapters engines, @ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);
-        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, seed, true)) {
+        try (Replicas cluster = new Replicas(engines, ReplicaOptions.DEFAULT, seed, true)) {
             NodeId server = follower(cluster);
             Client client = new Client(new Port(cluster, cluster.at(server)));
             cluster.limitLinks(12_500_000);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("races")
 @Tag("full")
 public class BackupStreamRaceTest {
-    private final BackupStream stream = new BackupStream(() -> true);
+    private final BackupStream stream = new BackupStream();
     private final Queue<CompletableFuture<byte[]>> asked = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosed;
 
@@ -53,8 +53,7 @@ public class BackupStreamRaceTest {
     public static final class WithWriter {
         private static final AtomicReference<BackupStream> LAST = new AtomicReference<>();
 
-        private final BackupStream stream =
-                BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL), () -> true);
+        private final BackupStream stream = BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL));
         private boolean isAnswered = true;
 
         /** Lincheck drops some instances without a validation. As at a server, a new backup ends the one before. */

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.core.NodeId;
 import dev.quorate.forwarding.Message;
 import dev.quorate.server.Races;
+import dev.quorate.server.limits.Budget;
 import dev.quorate.server.replica.ClusterQuota;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.Service;
+import dev.quorate.server.turns.Input;
+import dev.quorate.server.turns.Mailbox;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.zookeeper.Outcome;
@@ -37,12 +38,12 @@ public class ForwardingServiceRaceTest {
     private final ForwardingService<Transaction, Outcome, State> service = new ForwardingService<>(
             new TreeMachine(),
             SELF,
-            new Mailbox<>(10, Input::bytes),
+            new Mailbox<>(10, 64 << 20, Input::bytes),
             (to, payload) -> sent(payload),
             () -> STATUS,
             2000,
-            new ClusterQuota(SELF, Long.MAX_VALUE, Set::of, () -> 1),
-            Long.MAX_VALUE,
+            new ClusterQuota(SELF, Long.MAX_VALUE, Set::of),
+            Budget.WITHOUT_QUOTA,
             () -> 1,
             () -> 0);
     private final Set<Long> reported = new HashSet<>();

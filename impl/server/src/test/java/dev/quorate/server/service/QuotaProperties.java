@@ -8,7 +8,8 @@ import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.replica.HeapSize;
-import dev.quorate.server.replica.SnapshotFile;
+import dev.quorate.server.snapshots.SnapshotFile;
+import dev.quorate.server.storage.ClusterIdentity;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.Answer;
@@ -172,7 +173,9 @@ class QuotaProperties {
                             .withAll(machine.view(state, 0, 0).sessions().keySet()));
             check("the state", state);
             ByteArrayOutputStream file = new ByteArrayOutputStream();
-            new Backup<>("test", machine, state).snapshot().write(machine, Channels.newChannel(file));
+            new Backup<>("test", machine, state)
+                    .snapshot(ClusterIdentity.NONE)
+                    .write(machine, Channels.newChannel(file));
             var in = Channels.newChannel(new ByteArrayInputStream(file.toByteArray()));
             check(
                     "its snapshot",

@@ -430,7 +430,24 @@ class StorageTest {
         try (Storage storage = open()) {
             assertEquals(1, storage.position());
         }
-        assertEquals(current, IdentityFile.read(files));
+        assertEquals(
+                new IdentityFile(IDENTITY, current.secret(), ClusterIdentity.NEWEST_VERSION), IdentityFile.read(files));
+    }
+
+    @Test
+    void aFolderKeepsTheFirstVersionUntilItsClusterHasAnother() throws IOException {
+        Folder files = new Folder(new FileDisk(), folder());
+        Bookmark raised = new Bookmark(7, new ClusterIdentity(5, ClusterIdentity.NEWEST_VERSION));
+        try (Storage storage = open()) {
+            storage.saveBookmark(new Bookmark(3, ClusterIdentity.NONE));
+            assertEquals(ClusterIdentity.FIRST_VERSION, IdentityFile.read(files).format());
+            storage.saveBookmark(raised);
+        }
+        try (Storage storage = open()) {
+            assertEquals(raised, storage.bookmark());
+            assertEquals(
+                    ClusterIdentity.NEWEST_VERSION, IdentityFile.read(files).format());
+        }
     }
 
     @Test
@@ -441,7 +458,7 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 12", "format 13"));
+        Files.writeString(identity, text.replace("format 11", "format 13"));
         assertTrue(
                 refused(IDENTITY).startsWith(identity + " has format 13, but this release reads format 12; start the"));
         Files.writeString(identity, text);

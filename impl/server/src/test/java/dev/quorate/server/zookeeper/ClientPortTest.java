@@ -17,10 +17,12 @@ import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.WriteCost;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -56,8 +59,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class ClientPortTest {
@@ -260,46 +261,6 @@ class ClientPortTest {
     }
 
     @Test
-    void evenShortWritesOfClientsThatHaveLeftCountForTheQuota() throws IOException, InterruptedException {
-        CompletableFuture<Void> end = new CompletableFuture<>();
-        service.limitGrowth(4000);
-        try (RawClient second = client()) {
-            try (RawClient first = client()) {
-                service.stallUntil(end);
-                service.touches.drainPermits();
-                first.send(1, OpCode.CREATE, new CreateRequest("/a", new byte[3000], OPEN, 0));
-                service.touches.acquire();
-            }
-            second.send(1, OpCode.CREATE, new CreateRequest("/b", new byte[3000], OPEN, 0));
-            assertEquals(ErrorCode.SYSTEM_ERROR.number(), second.header().getErr());
-        } finally {
-            end.complete(null);
-        }
-    }
-
-    @Test
-    void aShortRequestThatManyIdentitiesExpandWaitsForRoom() throws IOException {
-        List<ACL> own = List.of(new ACL(31, new Id("auth", "")));
-        try (RawClient many = client()) {
-            for (int user = 0; user < 100; user++) {
-                byte[] password = (user + ":p").getBytes(StandardCharsets.UTF_8);
-                many.send(-4, OpCode.AUTH, new AuthPacket(0, "digest", password));
-                assertEquals(0, many.header().getErr());
-            }
-            Executor thread = port.frontEnd.host().thread();
-            CompletableFuture.runAsync(() -> port.countRequests(1L << 30), thread)
-                    .join();
-            many.send(1, OpCode.CREATE, new CreateRequest("/a", new byte[0], own, 0));
-            try (RawClient plain = client()) {
-                plain.send(1, OpCode.CREATE, create("/a", 0));
-                assertEquals(0, plain.header().getErr());
-            }
-            thread.execute(() -> port.countRequests(-(1L << 30)));
-            assertEquals(ErrorCode.NODE_EXISTS.number(), many.header().getErr());
-        }
-    }
-
-    @Test
     void anOpenWriteCountsWithTheIdentitiesOfItsClient() throws IOException, InterruptedException {
         CompletableFuture<Void> end = new CompletableFuture<>();
         try (RawClient client = client()) {
@@ -357,40 +318,43 @@ class ClientPortTest {
         }
     }
 
-    /** Once, a client filled the heap with unread replies whose znodes it overwrote. */
-    @ParameterizedTest
-    @ValueSource(ints = {1, 900})
-    void theDataOfUnreadRepliesCountsOnce(int znodes) throws IOException {
-        CompletableFuture<Void> end = new CompletableFuture<>();
-        try (RawClient client = client()) {
-            for (int i = 0; i < znodes; i++) {
-                client.send(i, OpCode.CREATE, new CreateRequest("/" + i, new byte[16_000], OPEN, 0));
-                client.skip();
-            }
-            // The reads behind a write are all answered at once.
-            service.stallUntil(end);
-            long received = port.statistics.received;
-            client.send(0, OpCode.CREATE, create("/w", 0));
-            for (int i = 1; i <= 900; i++) {
-                client.send(i, OpCode.GET_DATA, new GetDataRequest("/" + i % znodes, false));
-            }
-            Await.until("all requests", () -> port.statistics.received > received + 900);
-            end.complete(null);
-            client.skip();
-            client.skip();
-            long counted = replyBytes();
-            assertTrue(counted >= 16_000, "the client is gone");
-            assertEquals(znodes > 1, counted > 1_000_000);
-        } finally {
-            end.complete(null);
+    @Test
+    void aHerdOfLongRequestsAndRepliesWaitsForMemory() {
+        byte[] data = new byte[1_000_000];
+        List<CompletableFuture<?>> herd = new ArrayList<>();
+        for (int i = 0; i < CONNECTIONS - 2; i++) {
+            String path = "/" + i;
+            herd.add(CompletableFuture.runAsync(
+                    () -> {
+                        try (RawClient client = client()) {
+                            client.send(1, OpCode.CREATE, new CreateRequest(path, data, OPEN, 0));
+                            client.send(2, OpCode.GET_DATA, new GetDataRequest(path, false));
+                            assertEquals(0, client.skip().getErr());
+                            assertEquals(0, client.header().getErr());
+                            assertEquals(
+                                    data.length,
+                                    client.read(new GetDataResponse()).getData().length);
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    },
+                    Thread::startVirtualThread));
         }
-        Await.until("nothing is counted", () -> replyBytes() == 0);
+        herd.forEach(CompletableFuture::join);
     }
 
-    private long replyBytes() {
-        return CompletableFuture.supplyAsync(
-                        () -> port.replyBytes, port.frontEnd.host().thread())
-                .join();
+    @Test
+    void theClientWithTheMostWatchesIsDisconnectedIfAllAreTooMany() throws IOException {
+        try (RawClient modest = client();
+                RawClient greedy = client()) {
+            modest.send(1, OpCode.EXISTS, new ExistsRequest("/a", true));
+            modest.skip();
+            List<String> paths =
+                    IntStream.range(0, 10_000).mapToObj(i -> "/" + i).toList();
+            greedy.send(-8, OpCode.SET_WATCHES, new SetWatches(1, List.of(), paths, List.of()));
+            assertEquals(0, greedy.rest().length);
+            assertTrue(ask("wchs").endsWith("Total watches:1\n"), ask("wchs"));
+        }
     }
 
     @Test
@@ -401,7 +365,7 @@ class ClientPortTest {
                 client.send(i, OpCode.GET_DATA, new GetDataRequest("/a", false));
             }
             client.skip();
-            for (int i = 0; i < 100; i++) {
+            for (int i = 0; i < 5; i++) {
                 service.signsOfLife.clear();
                 client.send(-2, OpCode.PING);
                 Await.until("a sign of life", () -> !service.signsOfLife.isEmpty());

@@ -1,5 +1,6 @@
 package dev.quorate.server.zookeeper;
 
+import dev.quorate.server.limits.Budget;
 import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.Session;
@@ -27,7 +28,7 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
 
     final Semaphore touches = new Semaphore(0);
     private volatile boolean isFull;
-    private volatile long room = Long.MAX_VALUE;
+
     private final AtomicBoolean losesNext = new AtomicBoolean();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private static final long CHECK_MILLIS = 50;
@@ -138,18 +139,13 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
     }
 
     @Override
-    public boolean isFull() {
-        return isFull;
+    public Budget budget() {
+        return Budget.of(64 << 20);
     }
 
     @Override
-    public boolean hasRoom(long growth) {
-        return growth <= room;
-    }
-
-    /** Lets open writes add only this many bytes. */
-    void limitGrowth(long bytes) {
-        room = bytes;
+    public boolean isFull() {
+        return isFull;
     }
 
     /** Answers nothing until this completes. */

@@ -1,8 +1,8 @@
 package dev.quorate.conformance.server.bench;
 
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
+import dev.quorate.server.net.Addresses;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.quorate.conformance.server.bugs;
 
 import dev.quorate.bugs.PlantedBug;
 import dev.quorate.checker.model.Folders;
-import dev.quorate.server.replica.Mailbox;
+import dev.quorate.server.turns.Mailbox;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +64,7 @@ public final class MailboxRaces {
     }
 
     private static void handOver() {
-        Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0);
+        Mailbox<Integer> mailbox = new Mailbox<>(2, 64 << 20, item -> 0);
         Monitor taker = new Monitor();
         mailbox.onWake(taker::unpark);
         start(() -> mailbox.offer(1));

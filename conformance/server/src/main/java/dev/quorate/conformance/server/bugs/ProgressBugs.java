@@ -13,10 +13,11 @@ import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.Compaction;
 import dev.quorate.server.replica.DiskHealth;
 import dev.quorate.server.replica.Replica;
-import dev.quorate.server.replica.SnapshotReference;
-import dev.quorate.server.replica.SnapshotScrubber;
-import dev.quorate.server.replica.SnapshotStore;
+import dev.quorate.server.replica.Snapshotting;
 import dev.quorate.server.replica.StalledLeaderCheck;
+import dev.quorate.server.snapshots.SnapshotReference;
+import dev.quorate.server.snapshots.SnapshotScrubber;
+import dev.quorate.server.snapshots.SnapshotStore;
 import dev.quorate.zab.Zxid;
 import dev.quorate.zab.complete.Message;
 import dev.quorate.zab.complete.Transaction;
@@ -111,8 +112,8 @@ public final class ProgressBugs {
 
     @Bug(
             value = "A leader whose snapshot hangs takes no commands. Its heartbeats prevent an election.",
-            in = Replica.class,
-            method = "needsSnapshotDisk",
+            in = Snapshotting.class,
+            method = "needsDisk",
             simulate = "raft sick")
     public static boolean hangingSnapshot() {
         return false;
@@ -132,7 +133,7 @@ public final class ProgressBugs {
             in = Compaction.class,
             method = "hasSpace",
             simulate = "raft sick")
-    public static boolean logFillsDisk(long logBytes) {
+    public static boolean logFillsDisk(long bytes) {
         return true;
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.conformance.server.bugs;
 
-import dev.quorate.server.replica.Mailbox;
+import dev.quorate.server.turns.Mailbox;
 import dev.quorate.suite.bugs.BugFinding;
 import dev.quorate.suite.bugs.BugSource;
 import dev.quorate.suite.bugs.KnownBug;

@@ -21,13 +21,13 @@ import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.replica.AppliedState;
 import dev.quorate.server.replica.AppliedState.Mark;
 import dev.quorate.server.replica.ClientRequests;
-import dev.quorate.server.replica.Machine;
-import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ProtocolDriver;
 import dev.quorate.server.replica.Readers;
-import dev.quorate.server.replica.Reply;
-import dev.quorate.server.replica.SnapshotFile;
-import dev.quorate.server.replica.SnapshotStore;
+import dev.quorate.server.snapshots.SnapshotFile;
+import dev.quorate.server.snapshots.SnapshotStore;
+import dev.quorate.server.snapshots.StateFormat;
+import dev.quorate.server.turns.Mailbox;
+import dev.quorate.server.turns.Reply;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -65,8 +65,7 @@ public final class ReplicaBugs {
         Advanced<W> right = advance.call(s);
         Watches<W> next = right.watches();
         long revision = s.store().compacted() == watches.revision() ? watches.revision() : next.revision();
-        return new Advanced<>(
-                new Watches<>(revision, next.byId(), next.byKey(), next.ranges()), right.events(), right.compacted());
+        return new Advanced<>(new Watches<>(revision, next.byId(), next.byPrefix()), right.events(), right.compacted());
     }
 
     @Bug(value = "A leader counts its own copy of a command before that is on disk.", method = "mayStayUnsynced")
@@ -160,7 +159,7 @@ public final class ReplicaBugs {
             method = "write",
             in = SnapshotStore.class,
             seen = "nats-io/nats-server#8425 the data that replaces the log is not flushed yet")
-    public static void unwrittenSnapshot(Machine<?, ?> machine, SnapshotFile<?> snapshot) {}
+    public static void unwrittenSnapshot(StateFormat<?> machine, SnapshotFile<?> snapshot) {}
 
     @Bug(
             value = "A replica is woken only if its mailbox seems to have been empty.",

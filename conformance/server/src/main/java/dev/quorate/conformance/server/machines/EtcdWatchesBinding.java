@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
+import org.pcollections.TreePMap;
 
 /** Binds {@link Watch} and {@link Watches} to {@code MCEtcdWatches.tla}. */
 public final class EtcdWatchesBinding extends MachineBinding {
@@ -54,8 +55,7 @@ public final class EtcdWatchesBinding extends MachineBinding {
         return new Watches<>(
                 s.revision(),
                 HashTreePMap.singleton(CLIENT, watch(next)),
-                HashTreePMap.empty(),
-                HashTreePSet.singleton(CLIENT));
+                TreePMap.singleton("", HashTreePMap.singleton(SpecStore.ALL, HashTreePSet.singleton(CLIENT))));
     }
 
     private static void advance(State before, State s, SpecValue watch, Step step) {

@@ -54,8 +54,7 @@ public final class BulkData implements AutoCloseable {
 
     /** The maximum heap of a server: one whose default quota just holds the large state, if there is one. */
     public static long heap(long stateBytes) {
-        long all = stateBytes + SMALL_KEYS;
-        return stateBytes == 0 ? HEAP : 2 * all + Math.max(HEAP, all);
+        return Math.max(HEAP, 4 * (stateBytes + SMALL_KEYS));
     }
 
     /** Writes all values once. Returns false if a batch of writes keeps failing for longer than the timeout. */

@@ -2,7 +2,7 @@ package dev.quorate.conformance.server.replicas;
 
 import static dev.quorate.harness.simulation.Environment.SECOND;
 
-import dev.quorate.server.replica.Pace;
+import dev.quorate.server.snapshots.Pace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,13 +5,14 @@ import static dev.quorate.harness.simulation.Environment.SECOND;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Environment;
 import dev.quorate.server.admin.MemberChanges;
+import dev.quorate.server.admin.NoAnswerException;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.members.Member;
 import dev.quorate.server.members.Membership;
-import dev.quorate.server.replica.Configuration.Role;
+import dev.quorate.server.turns.Configuration.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,7 +72,7 @@ final class ImpatientOperator implements MemberChanges.Cluster {
                 command(server);
             } catch (Interrupted e) {
                 faults.tell("commands interrupted", "the operator gives up");
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException | NoAnswerException refused) {
                 environment.statistics.count("commands refused");
             }
             patient.pause(SimulatedOperator.RETRY_MILLIS);

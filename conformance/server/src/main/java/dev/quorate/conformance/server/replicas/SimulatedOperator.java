@@ -5,6 +5,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.Code;
 import dev.quorate.harness.simulation.Violation;
 import dev.quorate.server.admin.MemberChanges;
+import dev.quorate.server.admin.NoAnswerException;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
 import java.time.Duration;
@@ -83,7 +84,7 @@ final class SimulatedOperator implements MemberChanges.Cluster {
                         .filter(life -> life.status().leader().isPresent()
                                 && !life.parts.replica().isImpaired())
                         .isPresent();
-            } catch (IllegalArgumentException refused) {
+            } catch (IllegalArgumentException | NoAnswerException refused) {
                 cluster.environment.statistics.count("replacements refused");
             }
         }

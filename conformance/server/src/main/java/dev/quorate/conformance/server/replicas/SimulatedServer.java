@@ -15,14 +15,14 @@ import dev.quorate.server.admin.Wire;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.protocols.SupportedProtocols;
-import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Envelope;
-import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.ReplicaOptions;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.Service;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
+import dev.quorate.server.turns.Configuration;
+import dev.quorate.server.turns.Service;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
@@ -172,7 +172,9 @@ final class SimulatedServer {
         /** Gives the server an operator's request. Empty if it does not answer at once. */
         Optional<Response> ask(Request request) {
             List<Response> answers = new ArrayList<>();
-            parts.asked(Wire.write(request), answer -> answers.add(Wire.response(answer)));
+            parts.asked(
+                    Wire.write(request),
+                    answer -> answers.add(Wire.answer(answer).response()));
             return answers.stream().findFirst();
         }
 
@@ -257,7 +259,7 @@ final class SimulatedServer {
     }
 
     /** The limits of a real server, or so low that short runs reach them. */
-    private Replica.Options limits() {
+    private ReplicaOptions limits() {
         int every = (int) environment.settings.get(ServerSettings.COMPACT_EVERY);
         int applied = (int) environment.settings.get(ServerSettings.APPLIED);
         // The state that many writes leave would take many seconds to send in tiny pieces.
@@ -265,9 +267,9 @@ final class SimulatedServer {
                 || environment.settings.get(ServerSettings.BIT_ROT) > 0
                 || environment.settings.get(ServerSettings.SICK) > 0;
         int pieceBytes = isLarge ? 1 << 15 : 200;
-        Replica.Options limits = every == 0
-                ? Replica.Options.DEFAULT
-                : new Replica.Options(64, 1 << 16, 1000, Math.max(2, every), every / 4, pieceBytes);
+        ReplicaOptions limits = every == 0
+                ? ReplicaOptions.DEFAULT
+                : new ReplicaOptions(64, 1 << 16, 1000, Math.max(2, every), every / 4, pieceBytes);
         // With a quota, the log is kept for a server that catches up. Other runs need compaction to race with that.
         limits = environment.settings.get(ServerSettings.SICK) > 0 ? limits.withQuota(64 << 20) : limits;
         // No spec explains a log that does not begin at the beginning.

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.NodeNames;
+import dev.quorate.server.turns.NodeNames;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

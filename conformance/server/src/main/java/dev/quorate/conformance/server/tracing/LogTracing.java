@@ -2,9 +2,9 @@ package dev.quorate.conformance.server.tracing;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.Tracing;
-import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.replica.ProtocolAdapter;
 import dev.quorate.server.replica.Tracer;
+import dev.quorate.server.turns.NodeNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorate.server.admin.Addresses;
+import dev.quorate.server.net.Addresses;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ServerView.Member;
 import dev.quorate.testing.Await;

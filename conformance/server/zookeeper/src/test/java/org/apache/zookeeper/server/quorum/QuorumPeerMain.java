@@ -1,8 +1,8 @@
 package org.apache.zookeeper.server.quorum;
 
-import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.cli.ServerCommands;
+import dev.quorate.server.net.Addresses;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
