@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,31 +35,19 @@ record JsonMessages(MethodDescriptor method) {
     /** Base 64 has none of these. The parser takes a semicolon for a comma. */
     private static final CharMatcher BEFORE_VALUE = CharMatcher.anyOf("{[,;");
 
-    /** These take up to six characters when a value is printed for the parser. A value needs a few, and base 64 none. */
-    private static final CharMatcher ESCAPED =
-            CharMatcher.inRange(' ', '~').negate().or(CharMatcher.is('"'));
-
-    /** The messages of a body are served in one step, while all other clients wait. */
-    private static final int MAX_MESSAGES = 1_000;
-
-    /** No field can hold these. A parser that computes all digits before it looks at the range may take hours. */
-    private static final Pattern HUGE = Pattern.compile(".{65}|[eE][+-]?\\p{Nd}{3}", Pattern.DOTALL);
-
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
     /** The requests in a body. Only a stream may have more than one. */
     <Q> List<Q> requests(String body, Parser<Q> parser) {
-        if (BEFORE_VALUE.countIn(body) > MAX_VALUES || ESCAPED.countIn(body) > 5 * MAX_VALUES) {
-            throw tooLarge();
+        if (BEFORE_VALUE.countIn(body) > MAX_VALUES) {
+            throw new StatusException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
         }
         List<Q> requests = new ArrayList<>();
         try {
             JsonStreamParser values = new JsonStreamParser(body.isBlank() ? "{}" : body);
             do {
-                if (requests.size() == MAX_MESSAGES) {
-                    throw tooLarge();
-                }
+
                 JsonElement value = values.next();
                 dropUnknown(value, method.getInputType(), 0);
                 DynamicMessage.Builder message = DynamicMessage.newBuilder(method.getInputType());
@@ -89,28 +76,9 @@ record JsonMessages(MethodDescriptor method) {
                         member.getValue(),
                         known.getJavaType() == FieldDescriptor.JavaType.MESSAGE ? known.getMessageType() : null,
                         depth + 1));
-                field.filter(JsonMessages::isNumber).ifPresent(known -> checkNumber(member.getValue()));
+
                 return field.isEmpty();
             });
-        }
-    }
-
-    private static StatusException tooLarge() {
-        return new StatusException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
-    }
-
-    private static boolean isNumber(FieldDescriptor field) {
-        return switch (field.getJavaType()) {
-            case INT, LONG, ENUM -> true;
-            default -> false;
-        };
-    }
-
-    private static void checkNumber(JsonElement value) {
-        if (value.isJsonArray()) {
-            value.getAsJsonArray().forEach(JsonMessages::checkNumber);
-        } else if (value.isJsonPrimitive() && HUGE.matcher(value.getAsString()).find()) {
-            throw new JsonParseException("a number is out of range");
         }
     }
 

@@ -23,7 +23,6 @@ final class Packets {
     private static final int BYTES_BEFORE_PASSWORD = 28;
 
     private static final int FIRST_BYTES = 256;
-    private static final int SHORT_BYTES = 64 << 10;
 
     private Packets() {}
 
@@ -110,19 +109,6 @@ final class Packets {
             throw new UncheckedIOException(e);
         }
         packet.setInt(0, packet.readableBytes() - LENGTH_BYTES);
-        return trimmed(packet);
-    }
-
-    /** A connection limits its short packets by their length, so these must not take twice as much memory. */
-    private static ByteBuf trimmed(ByteBuf packet) {
-        int length = packet.readableBytes();
-        if (length >= SHORT_BYTES || packet.capacity() <= Math.max(FIRST_BYTES, length + length / 4)) {
-            return packet;
-        }
-        try {
-            return packet.alloc().buffer(length).writeBytes(packet);
-        } finally {
-            packet.release();
-        }
+        return packet;
     }
 }
