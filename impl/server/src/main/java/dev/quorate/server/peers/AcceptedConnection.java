@@ -121,6 +121,7 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
                 .send(context);
         decoder.limit(frameBytes);
         heartbeat.start();
+        transport.link(new NodeId(hello.from())).ifPresent(PeerLink::hurry);
     }
 
     @Override

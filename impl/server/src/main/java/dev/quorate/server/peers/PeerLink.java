@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -42,6 +44,7 @@ final class PeerLink {
     private String address = "";
     private Optional<Channel> channel = Optional.empty();
     private String lastFailure = "";
+    private Optional<Future<?>> nextDial = Optional.empty();
     private boolean closed;
 
     PeerLink(Transport transport, NodeId peer, List<InetSocketAddress> addresses, EventLoop loop) {
@@ -193,7 +196,14 @@ final class PeerLink {
 
     private void dialAgain() {
         if (!closed) {
-            NettyChannels.later(loop, this::dial, backoff.next().toNanos());
+            nextDial = Optional.of(loop.schedule(this::dial, backoff.next().toNanos(), TimeUnit.NANOSECONDS));
+        }
+    }
+
+    /** The peer is back, so the next attempt need not wait. Only for the loop's thread. */
+    void hurry() {
+        if (nextDial.filter(waiting -> waiting.cancel(false)).isPresent()) {
+            dial();
         }
     }
 }

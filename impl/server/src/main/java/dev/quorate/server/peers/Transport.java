@@ -237,7 +237,7 @@ public final class Transport implements Peers, AutoCloseable {
         return link(peer).map(PeerLink::queuedBytes).orElse(0L);
     }
 
-    private Optional<PeerLink> link(NodeId peer) {
+    Optional<PeerLink> link(NodeId peer) {
         return Optional.ofNullable(links.get(peer));
     }
 
