@@ -114,7 +114,7 @@ class RollingUpgradeTest {
 
     /** Meanwhile, the others write so much that the server needs a snapshot. */
     private void restart(Processes servers, int server, boolean isNew) throws IOException {
-        assertTrue(servers.process(server).finish(60));
+        assertTrue(servers.process(server).kill());
         int before = acknowledged.size();
         servers.await("the others go on", () -> acknowledged.size() > before + 500);
         String classPath = isNew ? System.getProperty("java.class.path") : oldClassPath;
