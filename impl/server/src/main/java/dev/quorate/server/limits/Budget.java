@@ -9,7 +9,7 @@ package dev.quorate.server.limits;
  * @param writes the part of them that is on its way through the log. The quota sees a write only when it is applied
  * @param answers the answers and events that clients have not read yet. Beyond it, long ones are not built. One answer may
  *     take all of it
- * @param watches the watches of all clients. Beyond it, new ones are refused
+ * @param watches the watches of all clients. gRPC's open streams have as much. Beyond it, new ones are refused
  * @param messages the messages from other servers that wait. The queue to each other server has as much. Beyond it,
  *     messages are dropped, and the protocol repeats them
  */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import com.google.protobuf.Empty;
 import dev.quorate.server.etcd.Schema;
 import dev.quorate.server.limits.Budget;
 import dev.quorate.server.peers.Transport;
@@ -231,6 +232,30 @@ class GrpcPortTest {
                     .syncUninterruptibly();
         }
         ends.forEach(end -> assertEquals(Code.OK, end.join()));
+    }
+
+    @Test
+    void allConnectionsShareTheLimitOnLastingCalls() {
+        methods.addWaiting("test/Lock", PART, call -> request -> held.add(call));
+        CompletableFuture<Code> firstEnd = new CompletableFuture<>();
+        List<Call> open = Stream.generate(() -> {
+                    begin("Lock", new byte[0], firstEnd).request(1);
+                    return Uninterruptibles.takeUninterruptibly(held);
+                })
+                .limit(BUDGET.watches() / GrpcCall.CALL_BYTES)
+                .toList();
+        ManagedChannel full = channel;
+        channel = connect();
+        CompletableFuture<Code> refused = new CompletableFuture<>();
+        begin("Lock", new byte[0], refused);
+        assertEquals(List.of(Code.RESOURCE_EXHAUSTED, Code.OK), List.of(refused.join(), echo(new byte[0])));
+        open.getFirst().reply(Empty.getDefaultInstance());
+        assertEquals(Code.OK, firstEnd.join());
+        CompletableFuture<Code> end = new CompletableFuture<>();
+        begin("Lock", new byte[0], end).request(1);
+        Uninterruptibles.takeUninterruptibly(held).reply(Empty.getDefaultInstance());
+        assertEquals(Code.OK, end.join());
+        full.shutdownNow();
     }
 
     /** Sends more than the sockets hold, and then fails. */
