@@ -16,11 +16,6 @@ public record Tree(Node root) {
         return line(names(path)).map(line -> line.getLast());
     }
 
-    /** The znodes from the root to this one. None if it is missing. */
-    List<Node> lineTo(String path) {
-        return line(names(path)).orElse(List.of());
-    }
-
     /** The tree with a new znode. Its parent must exist, and the znode must not. */
     Tree create(String path, Content content) {
         String name = Path.name(path);
