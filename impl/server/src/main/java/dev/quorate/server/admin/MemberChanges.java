@@ -19,9 +19,9 @@ import java.util.function.Function;
  * Adds, replaces and removes the servers of a running cluster. A change consists of several steps. If it is interrupted, it
  * continues when it is repeated.
  *
- * <p>The methods return when the change is done. They throw an {@link IllegalArgumentException} if it is not possible, an
- * {@link UnsupportedOperationException} if the protocol cannot do it, and a {@link NoAnswerException} if it takes too long. The first two say that nothing has changed. So once a step has begun, each
- * failure is the third.
+ * <p>The methods return when the change is done. If they refuse it, nothing has changed: they throw an
+ * {@link IllegalArgumentException}, or an {@link UnsupportedOperationException} if the protocol has fixed members. A timeout,
+ * and any failure after the first step, is a {@link NoAnswerException}: the change may be partly done.
  */
 public final class MemberChanges {
     private static final long LOOK_MILLIS = 100;

@@ -18,7 +18,7 @@ public record Budget(long quota, long log, long requests, long writes, long answ
     public static final Budget WITHOUT_QUOTA =
             of(1L << 30).withQuota(Long.MAX_VALUE).withLog(Long.MAX_VALUE);
 
-    /** The budget for a heap. It leaves a 16th to the JVM. */
+    /** The budget for a heap. The parts fit into it only if they are not all full at once. */
     public static Budget of(long heap) {
         long part = heap / 32;
         return new Budget(8 * part, 5 * part, part, Math.min(part, 4 << 20), 4 * part, 2 * part, part);

@@ -108,9 +108,9 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
     /**
      * How many slots after the commit index a command may be. A command from an old log keeps its old window.
      *
-     * <p>Suppose that an old log ends with five commands of 1 MB, of which none is chosen. Such a command has a window of
-     * three slots, so the node would restart with the first two as chosen. The mark is part of the command, because a
-     * leader may propose it again, and the followers must accept it in the same window.
+     * <p>Suppose that an old log ends with five unchosen commands of 1 MB. Their size allows a window of only three slots,
+     * so after a restart the node would take the first two as chosen. The mark is part of the command, because a leader
+     * may propose it again, and the followers must accept it in the same window.
      */
     static int windowBySize(Command command) {
         return command.name().charAt(0) == CommandFormat.MIGRATED
